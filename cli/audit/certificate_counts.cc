@@ -4,6 +4,7 @@
 
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/reports/period.h"
 #include "node/ledger/values/booked_values.h"
 #include "node/ledger/values/totals.h"
 
@@ -20,19 +21,25 @@ void RecordedCounts::add(const v1::CertificateRecord& record) {
 
 void UncheckedEntryCounter::add(const std::vector<ledger::BookedValue>& values) {
   for (const ledger::BookedValue& value : values)
-    for (const std::string* quarter : {&value.quarter, &value.reversed_quarter})
-      if (value.is_unchecked && !quarter->empty())
-        ++by_total_[ledger::total_id(value.participant, value.flow, *quarter)];
+    if (value.is_unchecked)
+      ++by_totals_[{ledger::total_id(value.participant, value.flow, value.quarter),
+                    ledger::total_id(value.participant, value.flow, value.reversed_quarter)}];
 }
 
-void UncheckedEntryCounter::add(const v1::TotalRecord& total) {
-  if (total.proven()) proven_.insert(ledger::total_id(total.participant(), total.flow(), total.period()));
+void UncheckedEntryCounter::add(const v1::ProvenTotalRecord& total) {
+  for (std::string quarter = total.from_period(); quarter <= total.period(); quarter = ledger::next_quarter(quarter))
+    span_ends_[ledger::total_id(total.participant(), total.flow(), quarter)] = total.period();
 }
 
 std::uint64_t UncheckedEntryCounter::count() const {
   std::uint64_t sum = 0;
-  for (const auto& [id, entries] : by_total_)
-    if (proven_.contains(id)) sum += entries;
+  for (const auto& [ids, entries] : by_totals_) {
+    const bool is_added = span_ends_.contains(ids.first);
+    const bool is_subtracted = span_ends_.contains(ids.second);
+    // A value that one proof both adds and subtracts cancels out.
+    if (is_added && is_subtracted && span_ends_.at(ids.first) == span_ends_.at(ids.second)) continue;
+    sum += (is_added ? entries : 0) + (is_subtracted ? entries : 0);
+  }
   return sum;
 }
 

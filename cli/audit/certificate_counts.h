@@ -4,14 +4,14 @@
 #include <boost/json/object.hpp>
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace kimberlite {
 namespace v1 {
 class CertificateRecord;
-class TotalRecord;
+class ProvenTotalRecord;
 }  // namespace v1
 namespace ledger {
 struct BookedValue;
@@ -35,12 +35,13 @@ class UncheckedEntryCounter {
  public:
   /// Adds the ledger::booked_values() of a certificate or a correction.
   void add(const std::vector<ledger::BookedValue>& values);
-  void add(const v1::TotalRecord& total);
+  void add(const v1::ProvenTotalRecord& total);
   [[nodiscard]] std::uint64_t count() const;
 
  private:
-  std::map<std::string, std::uint64_t> by_total_;
-  std::set<std::string> proven_;
+  /// The number of values, by the ids of the totals that add and subtract them.
+  std::map<std::pair<std::string, std::string>, std::uint64_t> by_totals_;
+  std::map<std::string, std::string> span_ends_;  ///< The last quarter of the proof that covers each total.
 };
 
 struct ProvenTotalCounts {

@@ -18,7 +18,6 @@ namespace {
 constexpr std::string_view kCertificatePrefix = "certificate/";
 constexpr std::string_view kProvenTotalPrefix = "proven-total/";
 constexpr std::string_view kAuditedCorrectionPrefix = "correction/";
-constexpr std::string_view kEncryptedTotalPrefix = "total/";
 /// Number of records per commit when loading a resume file.
 constexpr std::size_t kLoadBatchRecords = 4'096;
 
@@ -273,8 +272,8 @@ CertificateCounts Replay::certificates() const {
   UncheckedEntryCounter unchecked;
   state_.committed().for_each([&](std::string_view key, std::string_view value) {
     if (key.starts_with(kProvenTotalPrefix)) ++counts.proven.totals;
-    if (v1::TotalRecord total;
-        key.starts_with(kEncryptedTotalPrefix) && total.ParseFromArray(value.data(), static_cast<int>(value.size())))
+    if (v1::ProvenTotalRecord total;
+        key.starts_with(kProvenTotalPrefix) && total.ParseFromArray(value.data(), static_cast<int>(value.size())))
       unchecked.add(total);
     if (v1::CorrectionRecord correction; key.starts_with(kAuditedCorrectionPrefix) &&
                                          correction.ParseFromArray(value.data(), static_cast<int>(value.size())))

@@ -77,11 +77,14 @@ void print_draft(std::ostream& out, const guidance::TradeDraft& draft) {
   const auto name = [](const guidance::FlowDraft& flow) {
     return flow.flow == v1::TRADE_FLOW_EXPORT ? "exports" : "imports";
   };
+  const auto proven = [](const guidance::FlowDraft& flow) {
+    return flow.omitted_entries != 0 ? "partial" : tables::proven_status(flow.unchecked_entries);
+  };
   Table table({"total", "from", "to", ">US$", "status"});
   for (const guidance::FlowDraft& flow : draft.flows)
     table.add({name(flow), flow.from_period, flow.period,
                flow.cents ? format_hundredths_grouped(*flow.cents) : "unknown",
-               flow.status == guidance::FigureStatus::kProven     ? tables::proven_status(flow.unchecked_entries)
+               flow.status == guidance::FigureStatus::kProven     ? proven(flow)
                : flow.status == guidance::FigureStatus::kReported ? "reported"
                : flow.cents                                       ? "held back"
                                                                   : "cannot be decrypted"});

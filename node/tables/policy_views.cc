@@ -397,7 +397,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"stock_tally", kInternalView},
     {"stock_totals_counted", kInternalView},
     {"supplement_shifts", kInternalView},
-    {"unchecked_values", kInternalTable, "key entry participant flow quarter"},
+    {"unchecked_values", kInternalTable, "key entry participant flow booked reversed is_omitted"},
     {"usable_decisions", kInternalView},
     {"viewing_key_serials", kInternalTable, "participant serial"},
     {"value_privacy", kInternalView},

@@ -64,9 +64,10 @@ std::string_view value_tables_schema() {
          "delivery_centicarats INTEGER, "
          "PRIMARY KEY (key, correction, flow, booked, reversed, is_supplement, delivery)) WITHOUT ROWID;"
          "CREATE INDEX late_bookings_by_goods ON late_bookings (participant, flow, goods);"
-         "CREATE TABLE unchecked_values (key TEXT, entry INTEGER, participant TEXT, flow TEXT, quarter TEXT, "
-         "PRIMARY KEY (key, entry)) WITHOUT ROWID;"
-         "CREATE INDEX unchecked_values_by_total ON unchecked_values (participant, flow, quarter);"
+         "CREATE TABLE unchecked_values (key TEXT, entry INTEGER, participant TEXT, flow TEXT, booked TEXT, "
+         "reversed TEXT, is_omitted INTEGER, PRIMARY KEY (key, entry)) WITHOUT ROWID;"
+         "CREATE INDEX unchecked_values_by_total ON unchecked_values (participant, flow, booked);"
+         "CREATE INDEX unchecked_values_by_reversal ON unchecked_values (participant, flow, reversed);"
          "CREATE TABLE corrected_supplements (key TEXT, entry TEXT, serial INTEGER, correction TEXT, ends INTEGER, "
          "id TEXT, at TEXT, receipt_date TEXT, centicarats INTEGER, cents INTEGER, PRIMARY KEY (key, entry, serial)) "
          "WITHOUT ROWID;";
@@ -101,7 +102,7 @@ Result<void> ValueTables::prepare(Database& database) {
       auto add_late,
       database.prepare("INSERT OR IGNORE INTO late_bookings VALUES (?, ?, ?, ?, ?, ?, nullif(?, ''), ?, ?, ?, ?)"));
   TRY_ASSIGN(auto remove_unchecked, database.prepare("DELETE FROM unchecked_values WHERE key = ?"));
-  TRY_ASSIGN(auto add_unchecked, database.prepare("INSERT INTO unchecked_values VALUES (?, ?, ?, ?, ?)"));
+  TRY_ASSIGN(auto add_unchecked, database.prepare("INSERT INTO unchecked_values VALUES (?, ?, ?, ?, ?, ?, ?)"));
   TRY_ASSIGN(auto add_supplement, database.prepare(kAddSupplementSql));
   TRY_ASSIGN(auto add_delivery, database.prepare(kAddDeliverySql));
   statements_ = Statements{std::move(next_serial),   std::move(add_held_key),   std::move(add_sides),
@@ -217,14 +218,15 @@ Result<void> ValueTables::add_bookings(std::string_view number, std::string_view
               .bind(9, value.delivery)
               .bind(10, value.delivery_centicarats)
               .run());
-    for (const std::string* quarter : {&value.quarter, &value.reversed_quarter})
-      if (value.is_unchecked && !quarter->empty())
-        TRY(statements_->add_unchecked.bind(0, key)
-                .bind(1, entry++)
-                .bind(2, value.participant)
-                .bind(3, flow)
-                .bind(4, *quarter)
-                .run());
+    if (value.is_unchecked || value.is_omitted)
+      TRY(statements_->add_unchecked.bind(0, key)
+              .bind(1, entry++)
+              .bind(2, value.participant)
+              .bind(3, flow)
+              .bind(4, value.quarter)
+              .bind(5, value.reversed_quarter)
+              .bind(6, std::int64_t{value.is_omitted ? 1 : 0})
+              .run());
   }
   return {};
 }

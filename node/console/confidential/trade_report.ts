@@ -23,6 +23,7 @@ interface Flow {
   usd?: string|null;
   reason?: string;  ///< in English
   unchecked_entries?: number;
+  omitted_entries?: number;
 }
 interface TradeDraft {
   events: Fields[];
@@ -31,7 +32,8 @@ interface TradeDraft {
 
 const flowFields = ['exports', 'imports'];
 
-const standingOf = ({status, unchecked_entries: unchecked = 0}: Flow) => ({status, unchecked});
+const standingOf = ({status, unchecked_entries: unchecked = 0, omitted_entries: omitted = 0}: Flow) =>
+    ({status: status === 'proven' && omitted > 0 ? 'partial' as const: status, unchecked});
 
 function flowTable(flows: Flow[]): HTMLElement {
   const periods = ({from_period: first, period}:

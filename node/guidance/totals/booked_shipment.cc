@@ -15,7 +15,14 @@ Result<BookedShipment> read_booked_shipment(const StateReader& state, const v1::
   const auto missing = [](const std::string& id) {
     return fail(Reason::UNAVAILABLE, id, "the totals need this record, but the node does not have it yet. Try again.");
   };
-  BookedShipment shipment{ledger::booked_values(certificate), {certificate.exporter(), certificate.importer()}};
+  BookedShipment shipment{{}, {certificate.exporter(), certificate.importer()}};
+  const auto add_values = [&](const auto& holder) {
+    for (ledger::BookedValue& value : ledger::booked_values(holder)) {
+      auto& list = value.is_omitted ? shipment.omitted : shipment.values;
+      list.push_back(std::move(value));
+    }
+  };
+  add_values(certificate);
   std::set<std::string> numbers;
   std::optional<v1::CertificateRecord> lost;
   for (const v1::CertificateRecord* record = &certificate; numbers.insert(record->number()).second; record = &*lost) {
@@ -27,7 +34,7 @@ Result<BookedShipment> read_booked_shipment(const StateReader& state, const v1::
       shipment.parties.insert({correction->before().certificate().importer(), after.importer()});
       // If it was applied after the certificate was read, the certificate still has its bookings.
       if (correction->state() != v1::CORRECTION_STATE_APPLIED || after.corrections() > record->corrections()) continue;
-      for (ledger::BookedValue& value : ledger::booked_values(*correction)) shipment.values.push_back(std::move(value));
+      add_values(*correction);
       visit(*correction);
     }
     if (record->replaces().empty()) break;

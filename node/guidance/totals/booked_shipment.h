@@ -20,6 +20,7 @@ struct BookedShipment {
   std::vector<ledger::BookedValue> values;
   /// The governments that know its price: both sides, and every importer that it had or that a proposal named.
   std::set<std::string> parties;
+  std::vector<ledger::BookedValue> omitted = {};  ///< The values that the totals lack. They are not in `values`.
 };
 
 /// Reads the shipment, and calls `visit` with each applied correction. It reads every proposal that the certificates

@@ -16,10 +16,12 @@
 #include "node/ledger/reports/period.h"
 #include "node/ledger/values/booked_values.h"
 #include "node/ledger/values/totals.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/confidential/commitment.h"
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
+#include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::guidance {
@@ -38,9 +40,10 @@ struct TotalShare {
 struct SpanSum {
   std::int64_t cents{};
   std::string blind = std::string(kBlindBytes, '\0');
-  std::string unopened_number;       ///< A certificate whose value is missing from the sum, or "".
-  std::size_t new_certificates{};    ///< Those that were first booked in the span.
-  std::size_t other_certificates{};  ///< The new ones, without those of the partner that knows the most.
+  std::string unopened_number;                  ///< A certificate whose value is missing from the sum, or "".
+  std::optional<ledger::BookedValue> unopened;  ///< The booking of that value, if the span adds it.
+  std::size_t new_certificates{};               ///< Those that were first booked in the span.
+  std::size_t other_certificates{};             ///< The new ones, without those of the partner that knows the most.
   bool has_changes{};  ///< True if the span changes the dollars of a certificate that was first booked before it.
 };
 
@@ -50,10 +53,7 @@ std::optional<std::int64_t> add_share(const TotalShare& share, const std::string
                                       SpanSum& sum) {
   // A value that was added and subtracted within the span cancels out, even if it does not open.
   std::map<std::string, int> balances;
-  for (const ledger::BookedValue& value : share.values) {
-    if (value.quarter >= first && value.quarter <= last) ++balances[value.commitment];
-    if (value.reversed_quarter >= first && value.reversed_quarter <= last) --balances[value.commitment];
-  }
+  for (const ledger::BookedValue& value : share.values) balances[value.commitment] += value.sign_in(first, last);
   std::optional<std::int64_t> own_cents;
   for (const auto& [commitment, times] : balances)
     for (int count = 0; count < std::abs(times); ++count) {
@@ -63,6 +63,9 @@ std::optional<std::int64_t> add_share(const TotalShare& share, const std::string
           opened == share.opened.end() ? std::nullopt : checked_add(sum.cents, sign * opened->second.cents);
       if (!cents) {
         sum.unopened_number = share.number;
+        sum.unopened.reset();
+        for (const ledger::BookedValue& value : share.values)
+          if (value.commitment == commitment && value.sign_in(first, last) > 0) sum.unopened = value;
         return std::nullopt;
       }
       own_cents = own_cents.value_or(0) + sign * opened->second.cents;
@@ -169,7 +172,7 @@ class FlowDrafter {
  public:
   FlowDrafter(const TradeDraftRequest& request, const ledger::Context& rules, PublishedTotals& published,
               v1::TradeFlow flow)
-      : request_(request), published_(published), flow_(flow), quarters_{request.period} {
+      : request_(request), rules_(rules), published_(published), flow_(flow), quarters_{request.period} {
     if (published.total_of(own(request.period)).proven()) quarters_.clear();
     // Subtracting a reported quarter from a span would reveal the rest, so such a quarter is never part of a longer
     // one.
@@ -185,7 +188,7 @@ class FlowDrafter {
   /// Adds an applied correction of the shipment that add_shipment() gets next.
   void add_correction(const v1::CorrectionRecord& correction) {
     for (const ledger::BookedValue& value : ledger::booked_values(correction)) {
-      if (!is_in_span(value)) continue;
+      if (value.is_omitted || !is_in_span(value)) continue;
       if (request_.fetch_seeds) request_.fetch_seeds(correction);
       open(correction.before().certificate(), value.commitment);
     }
@@ -194,16 +197,13 @@ class FlowDrafter {
   }
 
   void add_shipment(const v1::CertificateRecord& certificate, const BookedShipment& shipment) {
-    const std::string& period = request_.period;
+    for (const ledger::BookedValue& value : shipment.omitted)
+      if (is_own(value)) note_value(certificate.number(), value);
     std::vector<ledger::BookedValue> values;
     for (const ledger::BookedValue& value : shipment.values) {
       if (!is_own(value)) continue;
       values.push_back(value);
-      if (value.is_late() &&
-          (value.quarter == period || value.reversed_quarter == period || value.goods_quarter == period))
-        late_numbers_.insert(certificate.number());
-      for (const std::string* quarter : {&value.quarter, &value.reversed_quarter})
-        if (value.is_unchecked && !quarter->empty()) ++unchecked_by_quarter_[*quarter];
+      note_value(certificate.number(), value);
       if (is_in_span(value)) open(certificate, value.commitment);
     }
     if (std::ranges::none_of(values, [&](const auto& value) { return is_in_span(value); })) return;
@@ -216,8 +216,9 @@ class FlowDrafter {
   FlowDraft finish(const ShipmentLinks& shipments, v1::TradeFigures& figures, std::vector<v1::Event>& proofs) {
     figures.clear_value_cents();
     FlowDraft draft = quarters_.empty() ? already_proven() : prove(shipments, proofs);
-    for (const auto& [quarter, count] : unchecked_by_quarter_)
-      if (quarter >= draft.from_period && quarter <= draft.period) draft.unchecked_entries += count;
+    for (const ledger::BookedValue& value : unchecked_or_omitted_)
+      if (value.sign_in(draft.from_period, draft.period) != 0)
+        ++(value.is_omitted ? draft.omitted_entries : draft.unchecked_entries);
     if (draft.status == FigureStatus::kProven)
       describe_span(draft, figures);
     else if (draft.cents && !late_numbers_.empty())
@@ -241,11 +242,36 @@ class FlowDrafter {
                              std::ranges::binary_search(quarters_, value.reversed_quarter));
   }
 
+  void note_value(const std::string& number, const ledger::BookedValue& value) {
+    const std::string& period = request_.period;
+    if (value.is_late() &&
+        (value.quarter == period || value.reversed_quarter == period || value.goods_quarter == period))
+      late_numbers_.insert(number);
+    if (value.is_unchecked || value.is_omitted) unchecked_or_omitted_.push_back(value);
+  }
+
+  /// Returns the advice for a value whose key is lost. Such a value cancels out in a span that also has its reversal.
+  [[nodiscard]] std::string advice_without_key(const SpanSum& sum) const {
+    const bool is_reversed = sum.unopened && !sum.unopened->reversed_quarter.empty();
+    const std::string last =
+        is_reversed ? sum.unopened->reversed_quarter : ledger::quarter_of(day_of(request_.ledger_time));
+    bool can_cancel = is_reversed || (sum.unopened && rules_.has(RulesFeature::kCorrections));
+    std::size_t length = 0;
+    for (std::string quarter = request_.period; can_cancel && quarter <= last; quarter = ledger::next_quarter(quarter))
+      can_cancel = ++length <= ledger::kProvenQuartersMax && !is_reported(quarter) &&
+                   !published_.total_of(own(quarter)).proven();
+    if (!can_cancel) return "report the total from your own records (event stats.trade).";
+    return absl::StrCat(is_reversed ? "rely on the correction that has reversed the value"
+                                    : "enter the value again from paper, as a correction",
+                        ", and publish ", last, " once it has closed. That total can include ", request_.period,
+                        " only if you type or prove no dollars for these quarters before then.");
+  }
+
   /// Returns the commitments of the certificate that are booked in the requested quarter, and not reversed.
   [[nodiscard]] std::multiset<std::string> standing_in_period(const v1::CertificateRecord& certificate) const {
     std::multiset<std::string> commitments;
     for (const ledger::BookedValue& value : ledger::booked_values(certificate))
-      if (is_own(value) && value.quarter == request_.period && value.reversed_quarter.empty())
+      if (is_own(value) && !value.is_omitted && value.quarter == request_.period && value.reversed_quarter.empty())
         commitments.insert(value.commitment);
     return commitments;
   }
@@ -278,8 +304,8 @@ class FlowDrafter {
     draft.period = request_.period;
     if (!sum.unopened_number.empty()) {
       draft.reason = absl::StrCat("The total cannot be proven, because the value of ", sum.unopened_number,
-                                  " cannot be decrypted. If a viewing key is missing, restore it. Otherwise report the "
-                                  "total from your own records (event stats.trade).");
+                                  " cannot be decrypted. If a viewing key is missing, restore it. Otherwise ",
+                                  advice_without_key(sum));
       if (draft.status == FigureStatus::kHeldBack)
         add_draft_note(draft, "Once the carats are reported, no task reminds you of these dollars.");
       return draft;
@@ -338,11 +364,9 @@ class FlowDrafter {
 
   /// Explains what a proven span contains, and copies its total to `figures` if that is exactly the quarter's trade.
   void describe_span(FlowDraft& draft, v1::TradeFigures& figures) const {
-    std::uint32_t omitted = 0;
     bool has_other_quarters = false;
     for (std::string quarter = draft.from_period; quarter <= draft.period; quarter = ledger::next_quarter(quarter)) {
       const v1::TotalRecord total = published_.total_of(own(quarter));
-      omitted += total.omitted_entries();
       has_other_quarters = has_other_quarters || (quarter != request_.period && total.entries() != 0);
     }
     if (has_other_quarters)
@@ -356,23 +380,24 @@ class FlowDrafter {
                      late_numbers_.size() > 1 ? absl::StrCat(" and ", late_numbers_.size() - 1, " more") : "",
                      ", so the total does not belong to the carats of ", request_.period,
                      ", and a new report gives no dollars.");
-    if (omitted != 0)
+    if (draft.omitted_entries != 0)
       add_draft_note(draft, "The total is partial, because it lacks values that were not encrypted to ",
-                     request_.participant, " (", omitted, ").");
+                     request_.participant, " (", draft.omitted_entries, ").");
     if (draft.unchecked_entries != 0)
       add_draft_note(draft, "It includes values that no second government can open (", draft.unchecked_entries, ").");
-    if (!has_other_quarters && late_numbers_.empty() && omitted == 0)
+    if (!has_other_quarters && late_numbers_.empty() && draft.omitted_entries == 0)
       figures.set_value_cents(std::max<std::int64_t>(draft.cents.value_or(0), 0));
   }
 
   const TradeDraftRequest& request_;
+  const ledger::Context& rules_;
   PublishedTotals& published_;
   const v1::TradeFlow flow_;
   std::vector<std::string> quarters_;  ///< The quarters that a new proof could cover; empty if the period is proven.
   std::vector<TotalShare> shares_;
   std::map<std::string, OpenedValue> opened_;  ///< The values of the shipment that is being added, by commitment.
   bool is_period_corrected_{};  ///< True if a correction has added or removed a value of the requested quarter.
-  std::map<std::string, std::size_t> unchecked_by_quarter_;
+  std::vector<ledger::BookedValue> unchecked_or_omitted_;
   std::set<std::string> late_numbers_;  ///< The certificates that separate the period's dollars from its carats.
 };
 
@@ -473,7 +498,8 @@ boost::json::object trade_draft_to_json(const TradeDraft& draft) {
         {"period", flow.period},
         {"usd", flow.cents ? boost::json::value(format_hundredths(*flow.cents)) : boost::json::value()},
         {"reason", flow.reason},
-        {"unchecked_entries", flow.unchecked_entries}});
+        {"unchecked_entries", flow.unchecked_entries},
+        {"omitted_entries", flow.omitted_entries}});
   return {{"events", std::move(events)}, {"flows", std::move(flows)}};
 }
 

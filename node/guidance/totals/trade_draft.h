@@ -47,6 +47,9 @@ struct FlowDraft {
   std::optional<std::int64_t> cents = {};
   /// The number of values that the span adds or subtracts, and that no second government can open.
   std::size_t unchecked_entries{};
+  /// The number of values that the span lacks, because they were not encrypted to the participant. Neither count
+  /// includes a value that is booked and reversed within the span.
+  std::size_t omitted_entries{};
   std::string reason = {};  ///< Sentences for the officer; empty if there is nothing to explain.
 };
 

@@ -37,7 +37,6 @@ std::vector<BookedValue> booked_values(const v1::CertificateRecord& certificate)
     const bool is_supplement =
         !is_export && (is_reversed ? !reversals_with_receipt.insert(booking.reversed_period()).second
                                    : booking.commitment() != certificate.received_values(0).commitment());
-    if (booking.omitted()) continue;
     std::int32_t day = certificate.ship_day();
     if (!is_export) day = is_reversed ? 0 : certificate.receipt_day();
     const std::string dated_quarter = day == 0 ? "" : quarter_of(day);
@@ -53,7 +52,8 @@ std::vector<BookedValue> booked_values(const v1::CertificateRecord& certificate)
                    .reversed_quarter = booking.reversed_period(),
                    .goods_quarter = has_own_date ? booking.period() : dated_quarter,
                    .is_supplement = is_supplement,
-                   .is_unchecked = !is_checked});
+                   .is_unchecked = !is_checked && !booking.omitted(),
+                   .is_omitted = booking.omitted()});
     if (const v1::Delivery* delivery = delivery_with_value(certificate, booking.commitment());
         delivery != nullptr && is_supplement && !is_reversed) {
       all.back().goods_quarter = quarter_of(delivery->receipt_day());
@@ -71,9 +71,9 @@ std::vector<BookedValue> booked_values(const v1::CorrectionRecord& correction) {
     // Both lists have the same order, in which a reversed booking precedes one that repeats its value.
     const auto match = std::ranges::find_if(before, [&](const BookedValue& value) {
       return value.flow == booking.flow() && value.quarter == booking.period() &&
-             value.commitment == booking.commitment();
+             value.commitment == booking.commitment() && value.is_omitted == booking.omitted();
     });
-    if (booking.omitted() || match == before.end()) continue;
+    if (match == before.end()) continue;
     match->is_corrected = match->reversed_quarter.empty();
     match->reversed_quarter = booking.reversed_period();
     moved.push_back(std::move(*match));

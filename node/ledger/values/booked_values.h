@@ -33,6 +33,8 @@ struct BookedValue {
   bool is_supplement{};
   /// True if no second government can open the value. Nobody has then checked its range, so it can cancel any amount.
   bool is_unchecked{};
+  /// True if the value was not encrypted to the participant, so that its totals lack it. It is then not unchecked.
+  bool is_omitted{};
   /// True if a correction reversed the booking. Its `before` then has the goods that the value belonged to.
   bool is_corrected{};
   /// The id and the weight, in hundredths of a carat, of a supplement whose figures the record has.
@@ -41,9 +43,14 @@ struct BookedValue {
 
   /// Returns true if the value was entered or undone after the quarter of its goods had closed.
   [[nodiscard]] bool is_late() const { return !reversed_quarter.empty() || goods_quarter != quarter; }
+  /// Returns 1 if the quarters from `first` to `last` add the value, -1 if they subtract it, and 0 for both or neither.
+  [[nodiscard]] int sign_in(const std::string& first, const std::string& last) const {
+    const auto within = [&](const std::string& one) { return one >= first && one <= last ? 1 : 0; };
+    return within(quarter) - within(reversed_quarter);
+  }
 };
 
-/// Returns the values of a certificate that a total contains, without those that a total only counts as omitted.
+/// Returns the values of a certificate that a total contains or counts as omitted.
 std::vector<BookedValue> booked_values(const v1::CertificateRecord& certificate);
 /// Returns the reversed values that have moved from the certificate into the correction. There are none unless it is
 /// applied. A total is the sum over all certificates and all corrections.

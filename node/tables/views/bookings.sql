@@ -70,11 +70,17 @@ FROM late_bookings l CROSS JOIN certificates c USING (key)
 CROSS JOIN closing_totals t ON t.key = l.participant || '-' || l.flow || '-' || booked
 LEFT JOIN corrections k ON k.key = l.correction;
 
--- The proven totals, each with the number of its values that no second government could open.
+-- The proven totals, each with the number of its values that no second government could open, and of those that it
+-- lacks. A value that is booked and reversed within the span cancels out, although the ledger counts it twice.
 CREATE VIEW checked_totals AS
-SELECT *, (SELECT count(*) FROM unchecked_values u
-           WHERE u.participant = p.participant AND u.flow = p.flow AND quarter BETWEEN from_period AND period)
-            AS unchecked_entries
+SELECT key, participant, flow, from_period, period, value_cents, entries, recorded_entries,
+       iif(omitted_entries = 0, 0, omitted_entries - 2 *
+           (SELECT count(*) FROM unchecked_values u WHERE u.participant = p.participant AND u.flow = p.flow AND is_omitted
+              AND reversed BETWEEN from_period AND period AND booked >= from_period)) AS omitted_entries,
+       (SELECT count(*) FROM unchecked_values u WHERE u.participant = p.participant AND u.flow = p.flow AND NOT is_omitted
+          AND booked BETWEEN from_period AND period AND reversed NOT BETWEEN from_period AND period) +
+       (SELECT count(*) FROM unchecked_values u WHERE u.participant = p.participant AND u.flow = p.flow AND NOT is_omitted
+          AND reversed BETWEEN from_period AND period AND booked < from_period) AS unchecked_entries
 FROM proven_totals p;
 
 -- The proven totals, each with the certificates and carats that its dollars belong to. A correction counts as the
@@ -101,7 +107,7 @@ CREATE VIEW proven_quarters AS
 SELECT p.key, p.participant, p.flow, p.period, p.value_cents AS proven_cents,
        NOT EXISTS (SELECT 1 FROM late_bookings l WHERE l.participant = p.participant AND l.flow = p.flow
                      AND p.period IN (goods, booked)) AS is_current
-FROM proven_totals p JOIN encrypted_totals t ON t.key = p.key
+FROM checked_totals p JOIN encrypted_totals t ON t.key = p.key
 WHERE t.entries = p.entries AND p.omitted_entries = 0
   AND p.key NOT IN (SELECT participant || '-' || flow || '-' || reversed FROM late_bookings
                     UNION ALL SELECT participant || '-' || flow || '-' || booked FROM late_goods WHERE goods <> booked);

@@ -39,7 +39,7 @@ SELECT q.participant, q.flow, substr(quarter, 1, 4) AS year, quarter, q.certific
        (SELECT 'partial' FROM partial_coverage WHERE code = q.participant AND quarter <= last_quarter) AS coverage,
        ending.certificates AS proven_certificates, ending.centicarats AS proven_centicarats, ending.unchecked_entries
 FROM value_privacy, quarters q
-LEFT JOIN proven_totals span ON span.key BETWEEN prefix || quarter AND prefix || '~' AND span.from_period <= quarter
+LEFT JOIN checked_totals span ON span.key BETWEEN prefix || quarter AND prefix || '~' AND span.from_period <= quarter
 LEFT JOIN proven_spans ending ON ending.key = prefix || quarter
 LEFT JOIN proven_quarters alone ON alone.key = prefix || quarter AND is_current;
 

@@ -135,6 +135,7 @@ TEST(ProvenTotals, StateWhatTheyIncludeAndWhatTheyLack) {
   EXPECT_EQ(publish_totals(world, "BW", "2007Q1"), "500 70");
   EXPECT_EQ(record_in<v1::ProvenTotalRecord>(world, "BW-import-2007Q1").recorded_entries(), 1U);
   EXPECT_THAT(draft_of(world, "AO", "2007Q1").value().flows[1].reason, HasSubstr("partial"));
+  EXPECT_EQ(draft_of(world, "AO", "2007Q1").value().flows[1].omitted_entries, 1U);
   EXPECT_EQ(publish_totals(world, "AO", "2007Q1"), "0 0");
   EXPECT_EQ(record_in<v1::ProvenTotalRecord>(world, "AO-export-2007Q1").omitted_entries(), 1U);
   EXPECT_EQ(record_in<v1::ProvenTotalRecord>(world, "AO-import-2007Q1").omitted_entries(), 1U);
@@ -167,7 +168,7 @@ TEST(TradeDrafts, CarryAThinTotalForward) {
       guidance::trade_draft_to_json(again).at("flows").at(0),
       boost::json::parse(R"({"flow":"export","status":"proven","from_period":"2007Q1","period":"2007Q2","usd":"7.00",
               "reason":"This total is already on the ledger. The total covers several quarters, so the report for 2007Q1 gives no dollars.",
-              "unchecked_entries":0})"));
+              "unchecked_entries":0,"omitted_entries":0})"));
 }
 
 /// Four governments that trade only with each other. Each has received two shipments from each of the others.
@@ -285,7 +286,7 @@ TEST(TradeDrafts, NeverSpanAQuarterWhoseDollarsAreReported) {
 }
 
 TEST(TradeDrafts, LeaveOutAQuarterWithAValueThatDoesNotOpen) {
-  World world = confidential_world();
+  World world = confidential_world([](v1::Genesis& genesis) { genesis.set_rules(5); });
   v1::CertificateIssue negative = production(world.today(), kNumber, "AE", kWeight, 0);
   const Recipients both{{viewing_key_of("BW").public_key(), 1}, {viewing_key_of("AE").public_key(), 1}};
   *negative.mutable_encrypted_value() =
@@ -296,11 +297,13 @@ TEST(TradeDrafts, LeaveOutAQuarterWithAValueThatDoesNotOpen) {
   accept(world, office_key("AE"), repeat);
   go_to(world, "2007-05-01");
   EXPECT_THAT(draft_of(world, "AE", "2007Q1").value().flows[1].reason, HasSubstr("BW-0000001 cannot be decrypted"));
+  EXPECT_THAT(draft_of(world, "AE", "2007Q1").value().flows[1].reason, HasSubstr("correction, and publish 2007Q2"));
   EXPECT_EQ(publish_totals(world, "AE", "2007Q1"), "0 -");
   export_for(world, "BW-0000002", "AE", 30);
   accept(world, office_key("AE"), confirm_for("BW-0000002", "AE", 30));
   go_to(world, "2007-08-01");
   EXPECT_EQ(publish_totals(world, "AE", "2007Q2"), "0 30");
+  EXPECT_THAT(draft_of(world, "AE", "2007Q1").value().flows[1].reason, HasSubstr("from your own records"));
 }
 
 /// Returns a random event about one of BW's certificates to `importer`, and its signer.

@@ -213,6 +213,29 @@ TEST_F(TotalsTest, RecordedAndOmittedValuesAreMarked) {
   EXPECT_EQ(played_.rows("SELECT * FROM dollars WHERE participant = 'AO' AND flow = 'export'"), Lines{});
 }
 
+TEST_F(TotalsTest, AValueThatIsReversedWithinASpanIsNeitherOmittedNorUnchecked) {
+  export_to({"AO"});
+  accept(world_, office_key("BW"), with(ledger::record_receipt(world_, kNumber), {{"value_cents", 100}}));
+  ledger::connect(world_, "AO");
+  accept(world_, root("AO"), register_viewing_key("AO"));
+  go_to("2007-05-15");
+  accept_signed(world_, "BW", amend_certificate(world_, kNumber, {{"value_cents", 90}}));
+  accept_signed(world_, "BW", amend_receipt(world_, kNumber, {{"value_cents", 90}}));
+  go_to("2007-08-15");
+  for (const char* party : {"AO", "BW"}) {
+    const guidance::TradeDraft draft = publish_from_tables(party, "2007Q2", true);
+    for (const guidance::FlowDraft& flow : draft.flows) EXPECT_EQ(flow.omitted_entries + flow.unchecked_entries, 0U);
+  }
+  EXPECT_EQ(played_.rows("SELECT omitted_entries FROM proven_totals WHERE key = 'AO-import-2007Q2'"), Lines{"2"});
+  EXPECT_EQ(played_.rows("SELECT status, omitted_entries, unchecked_entries, proven_cents, proven_certificates, "
+                         "proven_centicarats FROM totals WHERE proven_cents > 0"),
+            Lines(2, "proven 0 0 90 1 " + std::to_string(kWeight)));
+  go_to("2008-03-01");
+  EXPECT_EQ(played_.rows(
+                "SELECT imported_status, imported_cents, imported_centicarats FROM published WHERE participant = 'AO'"),
+            Lines{"proven 90 " + std::to_string(kWeight)});
+}
+
 TEST_F(TotalsTest, AValueForAnUnconnectedPartnerIsCountedWhereverItsTotalAppears) {
   export_to({"EC", "EC", "EC", "IN", "AO", "NA"});
   go_to("2007-05-15");
@@ -262,7 +285,8 @@ TEST_F(TotalsTest, AnOvertakenProofIsNotTheLedgersFigure) {
   go_to("2007-05-15");
   publish_from_tables("BW", "2007Q1", true);
   accept(world_, office_key("EC"), hold(kNumber));
-  accept_signed(world_, "BW", correct(kNumber, kWeight, 90));
+  accept_signed(world_, "BW", amend_certificate(world_, kNumber, {{"value_cents", 90}}));
+  accept_signed(world_, "BW", amend_receipt(world_, kNumber, {{"value_cents", 90}}));
   EXPECT_EQ(played_.rows("SELECT what, reported, ledger FROM reported WHERE outdated"), Lines{"export_usd 300 290"});
   EXPECT_EQ(played_.rows("SELECT * FROM a03"), Lines{});
   EXPECT_TRUE(publish_from_tables("BW", "2007Q1").events.empty()) << "confidential dollars are never restated";
