@@ -30,8 +30,10 @@ std::string outcome_of_accepted(const EventSubmission& submission) {
 std::string refusal_for_terminal(const EventSubmission& submission, const std::string& message) {
   const bool names_correction =
       message.contains("(event correct.") && !submission.number().empty() && submission.action() != "cert.issue";
+  const std::string& lost = submission.event().certificate_replace().replaces();
+  const std::string& number = lost.empty() ? submission.number() : lost;
   return with_commands(message) +
-         (names_correction ? " `kimberlite correct " + submission.number() + "` lists what you can do now." : "");
+         (names_correction ? " `kimberlite correct " + number + "` lists what you can do now." : "");
 }
 
 ExitCode print_repeated_correction(const Context& context, const EventSubmission& submission) {

@@ -83,7 +83,7 @@ std::string describe_step(const Step& step) {
     return absl::StrCat(guidance::describe_added_stock(goods.motion, goods.added, goods.cause), ", held by ",
                         goods.holder, origin);
   if (goods.state.empty()) return absl::StrCat("opening stock of ", goods.holder, origin);
-  return absl::StrCat(goods.exporter, " to ", goods.importer, " on ", goods.issue_date, ", ",
+  return absl::StrCat(goods.exporter, " to ", goods.importer, ", issue date ", goods.issue_date, ", ",
                       tables::readable_name(goods.state), origin, goods.is_contested ? ", CONTESTED" : "",
                       goods.is_presented_twice ? ", PRESENTED TWICE" : "",
                       goods.ban_exception.empty() ? "" : ", " + describe_ban_exception(goods.ban_exception));

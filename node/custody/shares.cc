@@ -8,6 +8,8 @@
 #include <set>
 #include <utility>
 
+#include "node/ledger/lookups/closed_areas.h"
+
 namespace kimberlite::custody {
 namespace {
 
@@ -71,10 +73,17 @@ ShareGroups shares_by_voucher(const Ancestry& ancestry) {
 }
 
 ShareGroups shares_by_zone(const Ancestry& ancestry) {
+  const auto code_of = [](const Step& step) {
+    return ledger::area_code(step.note.kind.empty() ? step.goods.exporter : step.note.participant, step.goods.zone);
+  };
+  std::map<std::string, std::set<std::string>> spellings;
+  for (const Step& step : ancestry)
+    if (ends_at(step) && !step.goods.zone.empty()) spellings[code_of(step)].insert(step.goods.zone);
   ShareGroups groups;
   for (const Step& step : ancestry)
     if (ends_at(step))
-      groups[step.goods.zone.empty() ? std::string(kUnknownShare) : step.goods.zone].add(step, step.uncovered);
+      groups[step.goods.zone.empty() ? std::string(kUnknownShare) : *spellings.at(code_of(step)).begin()].add(
+          step, step.uncovered);
   return groups;
 }
 

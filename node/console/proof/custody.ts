@@ -3,6 +3,7 @@
 import {Chain, Correction, Link, Share, Step} from './chain';
 import {Draw, Facts, Goods, Licence, readCertificate, readCorrection, readExportNote, readLastCorrection, readLicence, readLot, readTradeNote, TradeNote} from './custody_records';
 import {fineWeight, FineWeight, fractionOf, nearestCenticarats, roundToTotal} from './fine_weight';
+import {areaCode} from './mines';
 import {Rejection} from './rejection';
 
 /// The most replaced certificates that the search for an export note passes.
@@ -236,6 +237,14 @@ function voucherGroupOf({facts}: Vertex): string|undefined {
   return facts.addition ? 'added_stock' : facts.vouchedBy;
 }
 
+/// Returns a function that names a record's zone by the first of that area's spellings in `ends`.
+function zoneNamer(ends: Vertex[]): (vertex: Vertex) => string | undefined {
+  const codeOf = ({facts}: Vertex) => facts.zone && areaCode(facts.exporter || facts.participant || '', facts.zone);
+  const lastFirst = [...ends].sort((one, other) => compareAsBytes(other.facts.zone ?? '', one.facts.zone ?? ''));
+  const names = new Map(lastFirst.map((vertex) => [codeOf(vertex), vertex.facts.zone]));
+  return (vertex) => names.get(codeOf(vertex));
+}
+
 function sharesOf(subject: Goods, sources: Vertex[], heldBy: (vertex: Vertex) => bigint): Share[] {
   // The sources of an allocation say nothing about the stones, so only tracked carats count.
   const reached = sources.filter(({isBeyondAllocation, tracked}) => !isBeyondAllocation || tracked);
@@ -258,7 +267,7 @@ function sharesOf(subject: Goods, sources: Vertex[], heldBy: (vertex: Vertex) =>
   return [
     ...groupShares('origin', [...by(entries, ({goods}) => goods?.origins.join(' or ')), ...unsourced], weight),
     ...groupShares('voucher', by(entries, voucherGroupOf), weight),
-    ...groupShares('zone', by(ends, ({facts}) => facts.zone), weight),
+    ...groupShares('zone', by(ends, zoneNamer(ends)), weight),
     ...groupShares('reach', by(ends, reachOf), weight),
   ];
 }

@@ -65,7 +65,6 @@ const certificate: Shape = {
   49: ['vouchedBy', integer],
   50: ['receiptVouchedBy', integer],
   57: ['contest', {}],
-  70: ['replacesCorrected', integer],
   72: ['allocated', integer],
   73: ['banException', 'text'],
 };

@@ -16,11 +16,13 @@ export interface MinedGoods {
 
 /// Returns true if two names denote the same area of a participant, as "Tuli" and "BW-TULI" do.
 export function isSameArea(participant: string, one: string, other: string): boolean {
-  const codeOf = (name: string) => {
-    const code = name.replace(/[a-z]/g, (letter) => letter.toUpperCase()).trim().replace(/ /g, '-');
-    return code.startsWith(`${participant}-`) ? code : `${participant}-${code}`;
-  };
-  return codeOf(one) === codeOf(other);
+  return areaCode(participant, one) === areaCode(participant, other);
+}
+
+/// Returns the spelling that all names of one area share.
+export function areaCode(participant: string, name: string): string {
+  const code = name.replace(/[a-z]/g, (letter) => letter.toUpperCase()).trim().replace(/ /g, '-');
+  return code.startsWith(`${participant}-`) ? code : `${participant}-${code}`;
 }
 
 /// Returns the production notes of a certificate's goods, breadth first. May throw `unavailable`.

@@ -21,6 +21,7 @@ export const certificateFields: Shape = {
   52: ['presentedTwice', integer],
   53: ['printedNumber', 'text'],
   63: ['lastCorrection', 'text'],
+  70: ['replacesCorrected', integer],
   71: ['writtenOffCenticarats', integer],
 };
 

@@ -56,6 +56,7 @@ export class Restrictions {
     for (const measure of measures as string[])
       if (!this.lists(measure)) this.found.push(concern('arrived_under_measure', 'note', '', 0, {measure}));
     this.ofAreas(exporter, [zone]);
+    if (certificate['lastCorrection'] || certificate['replacesCorrected']) this.ofBarredDay(certificate);
   }
 
   /// `centicarats` is the weight that entered the holder's stock.
@@ -136,13 +137,28 @@ export class Restrictions {
   }
 
   /// Returns the oldest measure of one of these kinds that is in force.
-  private measureOn(target: string, kinds: number[]): Message|undefined {
+  private measureOn(target: string, kinds: number[], atMs = this.nowMs): Message|undefined {
     for (const id of this.records.find('measures-on', target)?.['measures'] ?? []) {
       const measure = this.records.require('measure', id);
       const {kind, fromMs, toMs} = measure;
-      if (fromMs <= this.nowMs && (toMs === 0 || this.nowMs < toMs) && kinds.includes(kind)) return measure;
+      if (fromMs <= atMs && (toMs === 0 || atMs < toMs) && kinds.includes(kind)) return measure;
     }
     return undefined;
+  }
+
+  /// Finds goods that were shipped on a day at both ends of which a measure barred their trade.
+  private ofBarredDay(certificate: Message): void {
+    const {exporter, importer, shipDay, shippedMs, printedNumber} = certificate;
+    if (shippedMs === 0 || printedNumber) return;
+    const barAt = (atMs: number) => {
+      let bar = this.measureOn(exporter, tradeBarKinds, atMs) ?? this.measureOn(importer, tradeBarKinds, atMs);
+      for (const origin of originsOf(certificate).known) bar ??= this.measureOn(origin, embargoKinds, atMs);
+      return bar;
+    };
+    const startMs = (shipDay || Math.floor(shippedMs / dayMs)) * dayMs;
+    const measure = barAt(startMs);
+    if (measure && measure['fromMs'] < shippedMs && barAt(startMs + dayMs - 1))
+      this.found.push(concern('shipped_under_measure', 'check', '', 0, {measure: measure['id']}));
   }
 
   /// Finds goods that were mined or shipped on a day throughout which their area was closed.

@@ -81,6 +81,8 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
     {"mined_in_closure", "Mined during a closure",
      "The goods of the production note {record} were mined while the area {area} was closed."},
     {"shipped_in_closure", "Shipped during a closure", "The goods left while their mining area {area} was closed."},
+    {"shipped_under_measure", "Shipped despite a measure",
+     "The goods left while the measure {measure} barred this trade."},
     {"received_after_export", "Source received after the shipment",
      "The source {record} was received after this re-export had left, so it may not cover these goods."},
     {"licence_revoked", "Licence revoked", "{participant} revoked the licence {licence}."},

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "node/ledger/certificate/barred_shipment.h"
 #include "node/ledger/certificate/ship.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/closed_areas.h"
@@ -58,16 +59,8 @@ ledger::NoteDraws noted_draws(const ledger::Transaction& records, const v1::Cert
 
 void find_shipment_in_closure(const ledger::Context& context, const v1::CertificateRecord& certificate,
                               const std::vector<ledger::MinedGoods>& mines, Findings& findings) {
-  if (certificate.basis() != v1::BASIS_PRODUCTION || certificate.shipped_ms() == 0) return;
-  std::vector<std::string> names{certificate.zone()};
-  for (const ledger::MinedGoods& mine : mines) names.push_back(mine.area);
-  std::erase(names, "");
-  if (names.empty()) return;
-  const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, certificate.exporter());
-  const auto area = std::ranges::find_if(names, [&](const std::string& name) {
-    return was_area_closed(areas, name, ledger::day_of_shipment(certificate), TimeMs{certificate.shipped_ms()});
-  });
-  if (area == names.end()) return;
+  const auto area = ledger::area_closed_at_shipment(context, certificate, mines);
+  if (!area) return;
   findings.push_back({make_concern("shipped_in_closure", ConcernLevel::kCheck, "", 0, {{"area", *area}}),
                       ledger::key_of<v1::ClosedAreasRecord>(certificate.exporter())});
 }

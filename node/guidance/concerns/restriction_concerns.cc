@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "node/guidance/concerns/certificate_steps.h"
+#include "node/ledger/certificate/barred_shipment.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/lookups/active_measures.h"
@@ -123,6 +124,11 @@ void find_restrictions(const ledger::Context& context, const v1::CertificateReco
     if (!lists_measure(findings, id))
       findings.push_back({make_concern("arrived_under_measure", ConcernLevel::kNote, "", 0, {{"measure", id}})});
   find_closure(context, certificate.exporter(), {certificate.zone()}, findings);
+  // Only a correction can admit such a shipment, and older proofs lack the importer's measures.
+  if (certificate.last_correction().empty() && !certificate.replaces_corrected()) return;
+  if (const auto measure = ledger::measure_at_shipment(context, certificate))
+    findings.push_back(
+        {make_concern("shipped_under_measure", ConcernLevel::kCheck, "", 0, {{"measure", measure->id()}})});
 }
 
 void find_restrictions(const ledger::Context& context, const v1::LotRecord& lot, Findings& findings) {

@@ -13,9 +13,9 @@ namespace {
 /// The maximum number of area closures in one participant's record, including those of reopened areas.
 constexpr int kClosuresMax = 100;
 
-auto find_closure(v1::ClosedAreasRecord& areas, std::string_view zone) {
+auto find_closure(const Context& context, v1::ClosedAreasRecord& areas, std::string_view zone) {
   return std::ranges::find_if(*areas.mutable_closures(), [&](const v1::AreaClosure& closure) {
-    return is_still_closed(closure) && closure.zone() == zone;
+    return is_still_closed(closure) && closure_names(context, areas.participant(), closure, zone);
   });
 }
 
@@ -24,7 +24,7 @@ auto find_closure(v1::ClosedAreasRecord& areas, std::string_view zone) {
 Result<void> apply(Context& context, const v1::AreaClose& event) {
   TRY(require_participant(context));
   v1::ClosedAreasRecord areas = load_closed_areas(context, context.signer.party());
-  if (find_closure(areas, event.zone()) != areas.mutable_closures()->end())
+  if (find_closure(context, areas, event.zone()) != areas.mutable_closures()->end())
     return fail(Reason::EXISTS_ALREADY, "zone",
                 concat({"the area ", event.zone(), " is already closed. No action is needed."}));
   if (areas.closures_size() >= kClosuresMax)
@@ -43,7 +43,7 @@ Result<void> apply(Context& context, const v1::AreaClose& event) {
 Result<void> apply(Context& context, const v1::AreaOpen& event) {
   TRY(require_participant(context));
   v1::ClosedAreasRecord areas = load_closed_areas(context, context.signer.party());
-  const auto closure = find_closure(areas, event.zone());
+  const auto closure = find_closure(context, areas, event.zone());
   if (closure == areas.mutable_closures()->end())
     return fail(Reason::NOT_FOUND, "zone",
                 concat({context.signer.party(), " has no closed area named ", event.zone(),

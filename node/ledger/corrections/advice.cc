@@ -66,16 +66,18 @@ std::string advice_on_certificate(const v1::CertificateRecord& certificate, cons
   }
 }
 
-/// No certificate covers goods that left against a restriction, so the ledger records them as the reason for its end.
+/// No shipment can be entered against a restriction, so an unshipped certificate records it as the reason for its end.
 std::string advice_on_barred_departure(const Context& context, const EventContent& event) {
   const auto certificate = context.transaction.load<v1::CertificateRecord>(required_record_key(event));
   if (!certificate) return {};
-  const bool is_shipped = certificate->shipped_ms() != 0;
-  return concat({"If the goods left despite the restriction, tell the importer and the Chair, and ",
-                 is_shipped ? "cancel the shipment with that reason (event correct.cancel)."
-                            : "void the certificate with that reason (event cert.void).",
-                 certificate->sources().empty() ? "" : " Then write off their carats as lost (event stock.write_off).",
-                 is_shipped ? " If they have arrived, attach a note instead (event cert.note)." : ""});
+  if (certificate->shipped_ms() != 0)
+    return "If the goods left despite the restriction, tell the importer and the Chair. Once that day is over, a "
+           "correction can admit the date, but can add no trade. If the date alone is refused too, attach a note "
+           "(event cert.note).";
+  return concat(
+      {"If the goods left despite the restriction, tell the importer and the Chair, and ",
+       "void the certificate with that reason (event cert.void).",
+       certificate->sources().empty() ? "" : " Then write off their carats as lost (event stock.write_off)."});
 }
 
 std::string advice_on_restriction(const Context& context, const EventContent& event, std::string_view field) {
@@ -83,6 +85,8 @@ std::string advice_on_restriction(const Context& context, const EventContent& ev
   if (field == "ship_day" && (name == "cert.ship" || name == "correct.certificate"))
     return advice_on_barred_departure(context, event);
   if (field.ends_with("_day")) return {};
+  if (name == "production.note")
+    return "If these were mined before the closure, enter them with their true date after the reopening.";
   if (name == "cert.ship")
     return "If the goods left before this restriction began, enter the date of shipment as a correction (event "
            "correct.certificate), which the importer or a motion must also sign. " +

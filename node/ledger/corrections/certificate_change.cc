@@ -4,6 +4,7 @@
 #include <ranges>
 #include <utility>
 
+#include "node/ledger/certificate/barred_shipment.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/duplicates.h"
@@ -174,7 +175,7 @@ Result<bool> CertificateChange::move_notes() {
 
 Result<void> CertificateChange::settle_receipt() {
   if (!is_confirmed(after_)) return {};
-  TRY(require_first_delivery(after_));
+  TRY(require_first_delivery(before_, after_));
   const std::int64_t received = after_.received_centicarats();
   if (after_.ship_day() > before_.ship_day() && after_.receipt_day() != 0 &&
       after_.ship_day() > after_.receipt_day() + context_.network.parameters().issue_date_slack_days())
@@ -224,7 +225,16 @@ Result<void> CertificateChange::check_past_measures(const v1::CertificateRecord&
     TRY(is_from_past ? require_allowed_during(context_, after_.issue_day(), "issue_day", may_trade)
                      : require_allowed_on_day(at_entry(), after_.issue_day(), "issue_day", may_trade));
   if (is_recorded() || after_.shipped_ms() == 0 || (!checks_all && after_.ship_day() == before_.ship_day())) return {};
-  return require_allowed_during(context_, day_of_shipment(after_), "ship_day", may_trade);
+  Result<void> allowed = require_allowed_during(context_, day_of_shipment(after_), "ship_day", may_trade);
+  // A correction that adds no trade may admit a barred date. The day must be over, or goods could still leave on it.
+  if (allowed || checks_all || day_of_shipment(after_) >= today(context_)) return allowed;
+  TRY_ASSIGN(const bool is_admission, left_against_restriction(context_, after_));
+  return is_admission ? Result<void>() : allowed;
+}
+
+bool CertificateChange::keeps_barred_shipment() const {
+  return after_.shipped_ms() != 0 && day_of_shipment(after_) == day_of_shipment(before_) &&
+         after_.importer() == before_.importer() && left_against_restriction(context_, after_).value_or(false);
 }
 
 bool CertificateChange::moves_out_of_restriction() const {
@@ -385,6 +395,8 @@ void CertificateChange::store() {
 }
 
 Result<void> CertificateChange::finish() {
+  // This reads the export note, so it must precede move_notes().
+  TRY_ASSIGN(const bool was_barred, left_against_restriction(context_, before_));
   TRY_ASSIGN(const bool takes_from_sources, move_sources());
   TRY_ASSIGN(const bool takes_from_notes, move_notes());
   if (shipment_) {
@@ -413,7 +425,7 @@ Result<void> CertificateChange::finish() {
   } else {
     TRY(check_measures(grows, takes_from_sources));
   }
-  if (moves_out_of_restriction()) need_independent_party();
+  if ((was_barred && !keeps_barred_shipment()) || moves_out_of_restriction()) need_independent_party();
   if (after_.drawn_centicarats() > 0) note_added_origins(context_, origins_of(after_).without(origins_of(before_)));
   update_noted_measures();
   if (is_recorded()) settle_recording();

@@ -86,6 +86,8 @@ class CertificateChange {
   [[nodiscard]] bool adds_carats() const;
   /// Calls correct_as() for the side that vouches for the receipt.
   Result<void> correct_as_receiver(std::int64_t entered_ms);
+  /// Makes a trader's receipt the office's word, so that the trader can no longer replace its figures.
+  void vouch_for_receipt(const std::string& cause);
   Result<void> add_empty_supplement(const v1::CorrectReceipt& event);
   Result<void> amend_supplement(const v1::CorrectReceipt& event);
 
@@ -98,6 +100,8 @@ class CertificateChange {
   Result<void> check_measures(bool grows, bool takes_from_sources);
   /// Checks `goods` against the measures on the certificate's dates: on all of them, or only on those that changed.
   [[nodiscard]] Result<void> check_past_measures(const v1::CertificateRecord& goods, bool checks_all) const;
+  /// Returns true if a shipment that left against a restriction still does so, on the same day and route.
+  [[nodiscard]] bool keeps_barred_shipment() const;
   /// Returns true if the date of shipment changes from one on which the corrected goods could not have left.
   [[nodiscard]] bool moves_out_of_restriction() const;
   /// Adds a needed signature, unless one with the same role is needed already.

@@ -10,15 +10,22 @@
 
 namespace kimberlite::ledger {
 
-bool is_same_area(std::string_view participant, std::string_view one, std::string_view other) {
+std::string area_code(std::string_view participant, std::string_view name) {
   const std::string prefix = concat({participant, "-"});
-  const auto code_of = [&](std::string_view name) {
-    std::string code = absl::AsciiStrToUpper(std::string(name));
-    absl::StripAsciiWhitespace(&code);
-    std::ranges::replace(code, ' ', '-');
-    return code.starts_with(prefix) ? code : prefix + code;
-  };
-  return code_of(one) == code_of(other);
+  std::string code = absl::AsciiStrToUpper(std::string(name));
+  absl::StripAsciiWhitespace(&code);
+  std::ranges::replace(code, ' ', '-');
+  return code.starts_with(prefix) ? code : prefix + code;
+}
+
+bool is_same_area(std::string_view participant, std::string_view one, std::string_view other) {
+  return area_code(participant, one) == area_code(participant, other);
+}
+
+bool closure_names(const Context& context, std::string_view participant, const v1::AreaClosure& closure,
+                   std::string_view zone) {
+  return context.has(RulesFeature::kClosuresFollowNotes) ? is_same_area(participant, closure.zone(), zone)
+                                                         : closure.zone() == zone;
 }
 
 bool is_still_closed(const v1::AreaClosure& closure) {
@@ -38,9 +45,7 @@ Result<void> require_area_open(const Context& context, std::string_view particip
   if (!context.has(RulesFeature::kClosedAreas)) return {};
   const v1::ClosedAreasRecord areas = load_closed_areas(context, participant);
   for (const v1::AreaClosure& closure : areas.closures()) {
-    const bool is_named = context.has(RulesFeature::kClosuresFollowNotes)
-                              ? is_same_area(participant, closure.zone(), zone)
-                              : closure.zone() == zone;
+    const bool is_named = closure_names(context, participant, closure, zone);
     if (!closure_applies(context, closure) || (!zone.empty() && !is_named)) continue;
     if (zone.empty())
       return fail(

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "kimberlite/v1/controls.pb.h"
@@ -14,6 +15,11 @@ namespace kimberlite::ledger {
 /// Returns true if two names denote the same area of `participant`. Capitals, spaces in place of hyphens, and the
 /// participant's code as a prefix make no difference, so "Tuli" is BW-TULI.
 bool is_same_area(std::string_view participant, std::string_view one, std::string_view other);
+/// Returns the spelling that all names of one area share.
+std::string area_code(std::string_view participant, std::string_view name);
+/// Returns true if the closure is that of `zone`. Earlier rules need the exact spelling.
+bool closure_names(const Context& context, std::string_view participant, const v1::AreaClosure& closure,
+                   std::string_view zone);
 
 /// Returns true if the area has not been reopened since this closure.
 bool is_still_closed(const v1::AreaClosure& closure);

@@ -177,16 +177,18 @@ class HoldingRows final : public RowSource {
 
 /// An empty result for a mistyped area or licence would suggest that its stones are nowhere.
 Result<void> require_followed(Database& database, const Condition& subject) {
-  TRY_ASSIGN(Statement found, database.prepare(subject.column == "licence"
-                                                   ? "SELECT 1 FROM licences WHERE key = ?1"
-                                                   : "SELECT 1 FROM licences WHERE area = ?1 UNION ALL "
-                                                     "SELECT 1 FROM closed_areas_closures WHERE zone = ?1 UNION ALL "
-                                                     "SELECT 1 FROM certificates WHERE zone = ?1"));
+  TRY_ASSIGN(Statement found,
+             database.prepare(subject.column == "licence"
+                                  ? "SELECT 1 FROM licences WHERE key = ?1"
+                                  : "SELECT 1 FROM licences WHERE same_area(participant, area, ?1) UNION ALL "
+                                    "SELECT 1 FROM closed_areas_closures WHERE same_area(key, zone, ?1) UNION ALL "
+                                    "SELECT 1 FROM certificates WHERE same_area(exporter, zone, ?1)"));
   TRY_ASSIGN(const bool exists, found.bind(0, subject.value).step());
   if (exists) return {};
-  return fail(Reason::NOT_FOUND, subject.column,
-              "no record names the " + subject.column + " " + quoted_excerpt(subject.value) +
-                  ". Check its spelling and its capital letters.");
+  return fail(
+      Reason::NOT_FOUND, subject.column,
+      "no record names the " + subject.column + " " + quoted_excerpt(subject.value) +
+          (subject.column == "licence" ? ". Check its spelling and its capital letters." : ". Check its spelling."));
 }
 
 Result<Followed> followed_by(Database& database, const Query& query) {

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "node/custody/ancestry.h"
+#include "node/custody/holdings.h"
 #include "node/custody/shares.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/tables/custody/table_records.h"
@@ -55,9 +56,10 @@ LabelSql label_sql(Followed::Kind kind) {
   if (kind == Followed::Kind::kOrigins) return {"origins", "origins", "n.participant"};
   if (kind == Followed::Kind::kLicence) return {"NULL", "NULL", "iif(n.licence = ?2, ?1, NULL)"};
   // The area of a buyer's licence does not tell where the goods were mined.
-  return {
-      "iif(same_area(exporter, zone, ?2) AND ?3 IN ('', exporter), ?1, NULL)", "NULL",
-      "iif(n.kind = 'production' AND same_area(n.participant, l.area, ?2) AND ?3 IN ('', n.participant), ?1, NULL)"};
+  return {"iif(same_area(exporter, zone, ?2) AND ?3 IN ('', exporter), ?1, NULL)", "NULL",
+          R"(CASE WHEN n.kind <> 'production' OR ?3 NOT IN ('', n.participant) THEN NULL
+              WHEN coalesce(l.area, '') = '' THEN ?1 || '; unknown'
+              WHEN same_area(n.participant, l.area, ?2) THEN ?1 END)"};
 }
 
 /// Removes the first field and its separator from `text`, and returns the field.
@@ -283,6 +285,34 @@ class WholeTradeReader {
   WholeTrade trade_;
 };
 
+/// Counts the carats from licences without an area in the zone that their certificate names. label_sql() has marked
+/// their notes as possibly from the followed area, and this removes that mark.
+Result<void> place_by_certificates_zone(WholeTrade& trade, const WholeStock& stock) {
+  custody::TradeGraph& graph = trade.graph;
+  const std::uint32_t followed = graph.labels.number_of(kFollowedLabel);
+  std::vector<std::uint32_t> unplaced;
+  std::vector<bool> names_zone(graph.records.size());
+  for (std::uint32_t index = 0; index < graph.records.size(); ++index) {
+    const custody::TradeGraph::Record& record = graph.records[index];
+    if (record.label != 0 && record.label != followed) unplaced.push_back(index);
+    names_zone[index] = record.label == followed && record.draw_count != 0 &&
+                        trade.keys.name(graph.draws[record.first_draw].source).ends_with(kNoteSuffix);
+  }
+  if (unplaced.empty()) return {};
+  TRY_ASSIGN(const auto holdings, custody::find_holdings(graph, kFollowedLabel, names_zone, stock.left_centicarats));
+  for (const std::uint32_t note : unplaced) graph.records[note].label = 0;
+  for (const custody::Holding& holding : holdings) {
+    if (holding.possible.centicarats == 0) continue;
+    // One draw on a note without a label stands for the other areas. The rest then has the certificate's own label.
+    custody::TradeGraph::Record& record = graph.records[holding.record];
+    const std::int64_t elsewhere =
+        record.weight_centicarats - holding.certain.centicarats - holding.possible.centicarats;
+    record.draw_count = elsewhere > 0 ? 1 : 0;
+    if (elsewhere > 0) graph.draws[record.first_draw] = {unplaced.front(), elsewhere};
+  }
+  return {};
+}
+
 }  // namespace
 
 RecordFacts::RecordFacts(std::string_view packed)
@@ -311,6 +341,7 @@ Result<std::pair<WholeTrade, WholeStock>> read_trade_and_stock(Database& databas
   TRY(reader.read_notes());
   TRY_ASSIGN(WholeStock stock, reader.read_stock());
   TRY_ASSIGN(WholeTrade trade, reader.finish());
+  if (followed.kind == Followed::Kind::kArea) TRY(place_by_certificates_zone(trade, stock));
   return std::pair(std::move(trade), std::move(stock));
 }
 

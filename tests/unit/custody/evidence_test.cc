@@ -251,8 +251,8 @@ TEST_F(EvidenceTest, TheSummaryNamesEveryStep) {
   const Printed printed = verify_command(serialize_canonical(evidence_for("EC-0000001")));
   EXPECT_EQ(printed.status, 0);
   for (const char* line :
-       {"Chain of custody of EC-0000001: 250.00 ct, EC to IN on 2007-03-01, confirmed", "compared with +NOTHING",
-        "the file contains prices", "BW +200.00 +80.00", "mine +200.00 +80.00",
+       {"Chain of custody of EC-0000001: 250.00 ct, EC to IN, issue date 2007-03-01, confirmed",
+        "compared with +NOTHING", "the file contains prices", "BW +200.00 +80.00", "mine +200.00 +80.00",
         "P-2 +B-1 +100.00 +authority of BW +production under the digger licence L-2 in BW-TULI, LICENCE REVOKED",
         "OPEN-EC-ZA +EC-0000001 +50.00 +opening stock +opening stock of EC, origin ZA",
         "IN-0000004 +EC-0000001 +3.33 +exporter +IN to EC"})

@@ -83,7 +83,7 @@ TEST_F(FlowsTest, LeadsFromAnAreaOrLicenceToEveryStock) {
   by("EC", test::polishing(world_, "EC-1", {{"BW-0000003", 4'000}}));
   const Lines tuli{"BW-0000003|20000|10000|2000|8000", "EC-0000001|10000|0|0|0", "P-2|90000|40000|0|50000",
                    "B-1|40000|20000|0|20000", "B-2|20000|20000|0|0"};
-  for (const char* subject : {"area=BW-TULI", "area=BW-TULI&mined_in=BW", "licence=L-2"})
+  for (const char* subject : {"area=BW-TULI", "area=Tuli", "area=BW-TULI&mined_in=BW", "licence=L-2"})
     EXPECT_EQ(holdings(subject), tuli) << subject;
   EXPECT_THAT(holdings("area=BW-TULI&mined_in=EC"), IsEmpty());
   EXPECT_THAT(holdings("area=BW-GABORONE"), IsEmpty()) << "a buyer mines nothing";
@@ -95,6 +95,27 @@ TEST_F(FlowsTest, LeadsFromAnAreaOrLicenceToEveryStock) {
               ElementsAre("BW|140000", "EC|40000"));
   by("EC", test::polishing(world_, "EC-2", {{"BW-0000003", 40'000}}));
   EXPECT_THAT(holdings("area=BW-TULI&participant=EC"), ElementsAre("BW-0000003|20000|0|20000|0"));
+}
+
+TEST_F(FlowsTest, TheCertificatesZonePlacesGoodsOfALicenceWithoutAnArea) {
+  mine();
+  const auto from_tuli = [&](const char* number) {
+    return test::with(test::production(world_, number, "IN", 5'000), {{"zone", "TULI"}});
+  };
+  by("BW", R"({"action":"licence.grant","id":"L-4","kind":"digger","holder":"D","until_date":"2007-12-31"})",
+     R"({"action":"production.note","id":"P-4","licence":"L-4","carats":"900","mined_date":"2007-03-01"})",
+     from_tuli("BW-0000004"), from_tuli("BW-0000005"), test::production(world_, "BW-0000006", "IN", 5'000),
+     R"({"action":"export.note","number":"BW-0000004","sources":[{"note":"P-4","carats":"50"}]})",
+     R"({"action":"export.note","number":"BW-0000005",
+         "sources":[{"note":"P-4","carats":"20"},{"note":"B-1","carats":"30"}]})",
+     R"({"action":"export.note","number":"BW-0000006","sources":[{"note":"P-4","carats":"50"}]})",
+     test::ship("BW-0000005"), from_tuli("BW-0000007"), test::ship("BW-0000007"));
+  for (const char* number : {"BW-0000005", "BW-0000007"}) receive(number, "IN", 5'000);
+  by("IN", test::reexport(world_, "IN-0000001", "AE", {{"BW-0000005", 2'500}, {"BW-0000007", 5'000}}, "BW"));
+  EXPECT_THAT(holdings("area=BW-TULI&exporter=BW&importer=IN"),
+              ElementsAre("BW-0000004|5000|0|0|0", "BW-0000005|4000|2000|0|2000", "BW-0000007|5000|5000|0|0"));
+  EXPECT_THAT(holdings("area=BW-TULI&exporter=IN"), ElementsAre("IN-0000001|7000|0|0|0"));
+  EXPECT_THAT(shares("IN-0000001"), testing::Contains("zone|BW-TULI|6000")) << "both spellings form one share";
 }
 
 TEST_F(FlowsTest, MarksAllocations) {
@@ -206,7 +227,7 @@ TEST_F(FlowsTest, AMistakeIsAnErrorAndNoEmptyResult) {
                              "holdings", "holdings?area=", "holdings?origin=BW&licence=L-1",
                              "holdings?origin=BW&mined_in=BW", "holdings?area=BW-TULI&mined_in=XX"})
     EXPECT_THAT(lines(target, {}), ElementsAre(StartsWith("BAD_REQUEST"))) << target;
-  for (const char* subject : {"licence=L-9", "area=bw-tuli"})
+  for (const char* subject : {"licence=L-9", "area=BW-TULLI"})
     EXPECT_THAT(holdings(subject), ElementsAre(StartsWith("NOT_FOUND")));
   Database database = Database::open(ledger_.file(), Database::Mode::kWrite).value();
   EXPECT_EQ(read_international_trade(database, {.graph_bytes = 100}).error().reason, Reason::OVERLOADED);

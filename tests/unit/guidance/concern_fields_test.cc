@@ -42,7 +42,7 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
      "acknowledgement earlier_acknowledgements unchecked history zone late_cause measures second_papers dispute "
      "presented_twice printed_number contest last_correction proposals revision revision_envelope_id "
      "receipt_corrections removed_origins former_importers unattested_centicarats replaces written_off_centicarats "
-     "ban_exception excepted_bans ship_day receipt_day"},
+     "ban_exception excepted_bans ship_day receipt_day replaces_corrected"},
     {"CertificateRecord", "allocated", "Every view of the sources states it. Allocation is ordinary in a trading hub."},
     {"CertificateRecord", "value_cents received_value_cents declared_value received_values earlier_values bookings",
      "Concerns reach readers who may not see prices. A warning before the receipt compares the values."},
@@ -58,8 +58,6 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"CertificateRecord", "vouched_by receipt_vouched_by",
      "Every view states who vouches. Trade with participants that are not connected is ordinary."},
     {"CertificateRecord", "corrections", "The corrections themselves are read."},
-    {"CertificateRecord", "replaces_corrected",
-     "A replacement is a new print, and keeps the removed origins and former importers. The chain lists the rest."},
     {"CorrectionQueue", "pending"},
     {"CorrectionQueue", "count", "It only numbers the proposals."},
     {"PendingCorrection", "id participant until_ms"},

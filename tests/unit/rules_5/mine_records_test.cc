@@ -127,7 +127,7 @@ TEST_F(CorrectingMines, AClosureFollowsPurchasesAndEarlierSpellings) {
   refused("BW", with(kOtherMine, {{"id", "L5"}, {"area", "bw-tuli"}}), Reason::FIELD_OUT_OF_RANGE);
   by("BW", link_to("BW-0000003", "P4"), ship("BW-0000003"),
      with(kRestatedLicence, {{"id", "L3"}, {"area", "BW-TULI-EAST"}}));
-  accept(world, root("BW"), R"({"action":"area.open","zone":"BW-TULI-EAST","cause":"peace"})");
+  accept(world, root("BW"), R"({"action":"area.open","zone":"TULI-EAST","cause":"peace"})");
   by("BW", ship(kNumber));
 }
 
@@ -157,7 +157,31 @@ TEST_F(CorrectingMines, AClosureStillCoversItsDatesAfterTheAreaReopens) {
   by("BW", restate("P5", {{"mined_date", "2007-03-03"}}));
   by("BW", link_to("BW-0000003", "P5"));
   EXPECT_TRUE(advice_on(ship("BW-0000003")).contains("mined_in_closure"));
-  refused("BW", amend(kNumber, {{"ship_date", "2007-03-03"}}), Reason::ZONE_NOT_ALLOWED);
+  by("BW", amend(kNumber, {{"ship_date", "2007-03-03"}}));
+  EXPECT_TRUE(advice_on(lost(kNumber)).contains("shipped_in_closure"));
+  by("BW", cancel_shipment(world, kNumber));
+  EXPECT_EQ(missing(), "second_key:BW importer:EC");
+}
+
+TEST_F(CorrectingMines, AnAdmittedShipmentUnderAMeasureLastsAndOpensNoTrade) {
+  by("BW", production(world, kNumber, "EC"), production(world, "BW-0000002", "EC"), ship(kNumber));
+  embargo("BW");
+  world.advance_days(4);
+  for (const v1::Event& event : {amend("BW-0000002", {{"ship_date", "2007-03-03"}}),
+                                 amend(kNumber, {{"ship_date", "2007-03-03"}, {"carats", "10001"}}),
+                                 amend(kNumber, {{"ship_day", world.today()}})})
+    refused("BW", event, Reason::EXPORTER_EMBARGOED);
+  by("BW", amend(kNumber, {{"ship_date", "2007-03-03"}}));
+  accept(world, sanctions(), lift("M-BW"));
+  refused("BW", amend(kNumber, {{"carats", "10001"}}), Reason::EXPORTER_EMBARGOED);
+  const World admitted = world;
+  for (const v1::Event& event : {undo("shipment"), amend(kNumber, {{"ship_date", "2007-03-01"}})}) {
+    by("BW", event);
+    EXPECT_EQ(missing(), "second_key:BW importer:EC");
+    world = admitted;
+  }
+  by("BW", lost(kNumber), test::replace(world, "BW-0000003", kNumber, "EC"));
+  EXPECT_TRUE(advice_on(lost("BW-0000003")).contains("shipped_under_measure"));
 }
 
 TEST_F(CorrectingMines, ACorrectionCanAdmitAClosedSourceButAddsNoCaratsFromIt) {
