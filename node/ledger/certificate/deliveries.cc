@@ -50,11 +50,11 @@ v1::Delivery first_delivery(const v1::CertificateRecord& certificate) {
   return first;
 }
 
-Result<void> require_first_delivery(const v1::CertificateRecord& certificate) {
-  const v1::Delivery first = first_delivery(certificate);
+Result<void> require_first_delivery(const v1::CertificateRecord& before, const v1::CertificateRecord& after) {
+  const v1::Delivery first = first_delivery(after);
   const bool has_weight = first.weight_centicarats() > 0;
   // A confidential value is 0 here, and a receipt of an early rules version may have none.
-  if (has_weight && first.value_cents() >= 0) return {};
+  if (has_weight && first.value_cents() >= std::min<std::int64_t>(first_delivery(before).value_cents(), 1)) return {};
   return fail(Reason::BAD_AMOUNT, has_weight ? "value_cents" : "weight_centicarats",
               "the later deliveries would leave nothing of the total for the first one. Give the total of all "
               "deliveries, or first correct the one that is wrong.");

@@ -30,7 +30,7 @@ Result<std::int32_t> delivery_day(const Context& context, const v1::CertificateR
 
 /// Returns the receipt's total weight and value, less those of the supplements whose figures it has.
 v1::Delivery first_delivery(const v1::CertificateRecord& certificate);
-/// Fails with BAD_AMOUNT if the receipt's totals leave nothing for the first delivery.
-Result<void> require_first_delivery(const v1::CertificateRecord& certificate);
+/// Fails with BAD_AMOUNT if a correction leaves nothing of the receipt's totals for the first delivery.
+Result<void> require_first_delivery(const v1::CertificateRecord& before, const v1::CertificateRecord& after);
 
 }  // namespace kimberlite::ledger

@@ -150,7 +150,8 @@ Result<void> CertificateChange::amend_amounts(const v1::CorrectCertificate& even
   if (!after_.deliveries().empty() && after_.declared_value().commitment() != before_.declared_value().commitment())
     return fail(Reason::CORRECTION_NOT_ALLOWED, "with_receipt",
                 "each delivery has its own confidential value, so one new value cannot replace them. Change the "
-                "certificate alone, and then the receipt (event correct.receipt).");
+                "certificate (event correct.certificate) and the receipt (event correct.receipt) separately. For a "
+                "lower weight, begin with the receipt.");
   carry_over_to_receipt(before_, after_);
   return {};
 }

@@ -67,6 +67,15 @@ Result<void> CertificateChange::correct_as_receiver(std::int64_t entered_ms) {
   return {};
 }
 
+void CertificateChange::vouch_for_receipt(const std::string& cause) {
+  if (!after_.unchecked()) return;
+  Context confirming = context_;
+  confirming.event_name = "receipt.confirm";
+  add_history_line(confirming, after_, cause);
+  after_.set_unchecked(false);
+  after_.set_receiving_body(context_.signer.holder());
+}
+
 Result<void> CertificateChange::add_empty_supplement(const v1::CorrectReceipt& event) {
   if (event.receipt_day() == 0)
     return fail(Reason::MISSING_FIELD, "receipt_day", "a new delivery needs a date. State when these goods arrived.");
@@ -85,6 +94,7 @@ Result<void> CertificateChange::add_empty_supplement(const v1::CorrectReceipt& e
 }
 
 Result<void> CertificateChange::amend_supplement(const v1::CorrectReceipt& event) {
+  if (event.keep_totals()) vouch_for_receipt(event.cause());
   if (event.keep_totals() && !event.cancel() && !event.supplement().empty() &&
       std::ranges::count(after_.supplements(), event.supplement()) == 0)
     TRY(add_empty_supplement(event));
@@ -114,6 +124,9 @@ Result<void> CertificateChange::amend_supplement(const v1::CorrectReceipt& event
 
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
   TRY(require_valid_figures(context_, figures));
+  if (event.keep_totals() && figures.parcels > after_.received_parcels())
+    return fail(Reason::BAD_AMOUNT, "parcels",
+                "a delivery cannot have more parcels than the whole receipt. Check the number.");
   if (!event.keep_totals()) TRY(replace_in_totals(context_, after_, delivery, figures));
   delivery.set_weight_centicarats(figures.weight_centicarats);
   delivery.set_value_cents(figures.value_cents);
@@ -150,14 +163,7 @@ Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
                   "the later deliveries keep their own values, which could not be subtracted from this one. Give the "
                   "total of all deliveries, or give the value of the first one and set without_supplements.");
   }
-  if (after_.unchecked() && !is_unchanged()) {
-    // The figures are now the office's word, so the trader must not be able to replace them.
-    Context confirming = context_;
-    confirming.event_name = "receipt.confirm";
-    add_history_line(confirming, after_, event.cause());
-    after_.set_unchecked(false);
-    after_.set_receiving_body(context_.signer.holder());
-  }
+  if (!is_unchanged()) vouch_for_receipt(event.cause());
   if (event.receipt_day() == 0 || event.receipt_day() == after_.receipt_day()) return {};
   const std::int32_t earliest =
       after_.ship_day() != 0 ? std::min(after_.ship_day(), after_.issue_day()) : after_.issue_day();

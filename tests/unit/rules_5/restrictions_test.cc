@@ -100,14 +100,19 @@ TEST_F(LaterRestriction, AReplacementCompletesAShipmentButCoversNoOtherGoods) {
   check(R"({"action":"area.close","zone":"BW-A","cause":"unrest"})", Reason::ZONE_NOT_ALLOWED);
 }
 
-TEST_F(LaterRestriction, TheExporterAloneCannotDateAnAdmittedShipmentBeforeIt) {
+TEST_F(LaterRestriction, TheExporterAloneCannotRetractAnAdmittedShipment) {
   by("BW", with(production(world, kNumber, "EC"), {{"zone", "BW-B"}}));
   world.advance_days(2);
   accept(world, root("BW"), R"({"action":"area.close","zone":"BW-A","cause":"unrest"})");
   world.advance_days(2);
   by("BW", ship(kNumber));
+  world.advance_days(1);
   by("BW", amend(kNumber, {{"zone", "BW-A"}}));
-  by("BW", amend(kNumber, {{"ship_day", world.today() - 3}}));
+  by("BW", amend(kNumber, {{"ship_day", world.today() - 4}}));
+  EXPECT_TRUE(missing().contains("importer:EC")) << missing();
+  accept(world, root("BW"), R"({"action":"area.open","zone":"BW-A","cause":"calm"})");
+  world.advance_days(1);
+  by("BW", amend(kNumber, {{"zone", "BW-B"}}));
   EXPECT_TRUE(missing().contains("importer:EC")) << missing();
 }
 

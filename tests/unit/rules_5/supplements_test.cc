@@ -100,6 +100,15 @@ TEST_F(Supplementing, TheTotalsMustLeaveSomethingForTheFirstDelivery) {
   refused("BW", amend(kNumber, {{"value_cents", 9'000}, {"with_receipt", true}}), Reason::CORRECTION_NOT_ALLOWED);
 }
 
+TEST_F(Supplementing, GoodsThatAnOfficeMovesIntoATradersReceiptStay) {
+  ship_to("AE");
+  accept(world, trader("AE"), acknowledge(kNumber, kWeight / 2));
+  by("AE", delivery("S1"));
+  by("AE", change("S1", {{"cancel", true}, {"keep_totals", true}}));
+  EXPECT_FALSE(world.submit(trader("AE"), acknowledge(kNumber, kWeight / 3)).accepted());
+  EXPECT_EQ(certificate().received_centicarats(), kWeight / 2 + 100);
+}
+
 TEST_F(Supplementing, ASplitMakesNoOldCaratsYoung) {
   receive_half();
   world.advance_days(40);
@@ -107,6 +116,8 @@ TEST_F(Supplementing, ASplitMakesNoOldCaratsYoung) {
   refused("EC", split, Reason::MISSING_FIELD);
   split = with(split, {{"receipt_date", days_ago(3)}});
   refused("EC", with(split, {{"weight_centicarats", kWeight / 2}}), Reason::BAD_AMOUNT);
+  refused("EC", with(split, {{"value_cents", certificate().received_value_cents()}}), Reason::BAD_AMOUNT);
+  refused("EC", with(split, {{"parcels", 20}}), Reason::BAD_AMOUNT);
   by("EC", split);
   accept(world, root("EC"), signature());
   by("EC", change("LATER", {{"cancel", true}}));

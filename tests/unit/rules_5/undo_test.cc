@@ -117,7 +117,7 @@ TEST_F(Undoing, AChangedReceiptCanBeDisputedAgain) {
   by("EC", R"({"action":"receipt.close_dispute","number":"BW-0000001","cause":"weighed again"})");
   expect_refused(world, trader("EC"), dispute, Reason::EXISTS_ALREADY);
   world.advance_days(40);
-  by("EC", amend_receipt(world, kNumber, {{"usd", "5"}}));
+  by("EC", amend_receipt(world, kNumber, {{"usd", "50"}}));
   accept(world, root("EC"), sign_correction(latest_correction(world, kNumber)));
   accept(world, trader("EC"), dispute);
   EXPECT_EQ(certificate().dispute().closed_ms(), 0);
