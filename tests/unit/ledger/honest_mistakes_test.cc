@@ -164,10 +164,11 @@ TEST(Authorization, CorrectionsDoNotAddUp) {
   accept(world, office_key("BW"), correct(kCertificate, kWeight * 9 / 10));
 }
 
-TEST(Authorization, SuspendedExporterCannotReplaceCertificate) {
+TEST(Authorization, SuspendedExporterCannotRenewCertificateByReplacingIt) {
   World world = world_with_goods();
   accept(world, office_key("BW"), lost(kCertificate));
   world.impose("M-X", "BW", v1::MEASURE_KIND_SUSPENSION);
+  world.advance_days(1);
   expect_refused(world, office_key("BW"), replace(world, "BW-0000002", kCertificate, "EC"), Reason::EXPORTER_EMBARGOED);
 }
 
