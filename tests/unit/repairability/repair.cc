@@ -191,6 +191,12 @@ class RecordRepair {
     correct<v1::CertificateRecord>(test::office_key(paper.importer), event);
   }
 
+  /// If its carats are in use, they stay in the totals until those are corrected.
+  void cancel_supplement(const test::Signer& office, const std::string& supplement) {
+    const v1::Event event = test::amend_supplement(offices_.world(), id_, supplement, {{"cancel", true}});
+    if (!offices_.submit(office, event)) offices_.submit(office, test::with(event, {{"keep_totals", true}}));
+  }
+
   /// Restates the true supplement, cancels any other, and splits it off totals that already include it.
   void amend_supplements() {
     const v1::CertificateRecord record = certificate();
@@ -201,7 +207,7 @@ class RecordRepair {
       if (later != nullptr && later->seal == delivery.id())
         correct<v1::CertificateRecord>(office, true_receipt(*later), {{"supplement", delivery.id()}});
       else
-        offices_.submit(office, test::amend_supplement(offices_.world(), id_, delivery.id(), {{"cancel", true}}));
+        cancel_supplement(office, delivery.id());
     if (later != nullptr && certificate().supplements().empty() && !differs({"receipt"}) &&
         correct<v1::CertificateRecord>(office, true_receipt(*later),
                                        {{"supplement", later->seal}, {"keep_totals", true}}))
