@@ -285,8 +285,7 @@ TEST_F(TotalsTest, AnOvertakenProofIsNotTheLedgersFigure) {
   go_to("2007-05-15");
   publish_from_tables("BW", "2007Q1", true);
   accept(world_, office_key("EC"), hold(kNumber));
-  accept_signed(world_, "BW", amend_certificate(world_, kNumber, {{"value_cents", 90}}));
-  accept_signed(world_, "BW", amend_receipt(world_, kNumber, {{"value_cents", 90}}));
+  accept_signed(world_, "BW", correct(kNumber, kWeight, 90));
   EXPECT_EQ(played_.rows("SELECT what, reported, ledger FROM reported WHERE outdated"), Lines{"export_usd 300 290"});
   EXPECT_EQ(played_.rows("SELECT * FROM a03"), Lines{});
   EXPECT_TRUE(publish_from_tables("BW", "2007Q1").events.empty()) << "confidential dollars are never restated";
