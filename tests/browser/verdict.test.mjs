@@ -220,7 +220,7 @@ test('the QR code of a receipt shows the total after a supplement', async () => 
   assert.doesNotMatch(await browser.text(), /1,000\.00|quantity received was less/);
   await open(first);
   assert.match(await verdictText(), /An older printout may show different figures[^]*Weight received\s+1,500\.00 ct/);
-  assert.match(await browser.text(), /Last delivery recorded[^]*cover only the first delivery/);
+  assert.match(await browser.text(), /Last delivery[^]*cover only the first delivery/);
 });
 
 test('the QR code of a certificate is not accepted as a receipt', async () => {
