@@ -36,6 +36,7 @@ constexpr std::string_view kReceipt = "receipt.confirm";
 constexpr std::string_view kRecord = "cert.record";
 constexpr std::string_view kPrintedReceipt = "receipt.record";
 constexpr std::string_view kContradictsIssued = "contradicts_issued";
+constexpr std::string_view kSeveralDeliveries = "several_deliveries";
 /// The events whose fields are all stored in the certificate's record.
 constexpr auto kComparableEvents =
     std::to_array<std::string_view>({"cert.issue", "cert.ship", "cert.arrive", kReceipt, kRecord, "cert.amend_record",
@@ -116,6 +117,12 @@ std::string_view conflict_with_issued(const v1::CertificateRecord& certificate) 
   return can_be_voided ? kContradictsIssued : "contradicts_used";
 }
 
+/// Returns EarlierEvent::why for the signer's own receipt.
+std::string_view conflict_with_receipt(const v1::CertificateRecord& certificate) {
+  const bool is_short = certificate.state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT;
+  return is_short || !certificate.supplements().empty() ? kSeveralDeliveries : std::string_view();
+}
+
 /// Returns EarlierEvent::remedy for an entry that the signer made, under the rules versions with corrections.
 std::string_view remedy_for_entry(std::string_view kind, const v1::CertificateRecord& certificate,
                                   const Comparison& comparison) {
@@ -179,6 +186,12 @@ bool EarlierEvent::explains(std::string_view reason) const {
 }
 
 std::string EarlierEvent::explain(const std::string& message) const {
+  if (why == kSeveralDeliveries)
+    return absl::StrCat("the row differs from the total received for ", id, " in ", comparison.describe(), ". ", note,
+                        "If the row is one of several deliveries, remove it, and record any new delivery with "
+                        "`kimberlite supplement ",
+                        id, "`. Otherwise, correct the row",
+                        remedy.empty() ? "." : ", or the ledger with `kimberlite correct receipt`.");
   if (!remedy.empty())
     return absl::StrCat("the row differs from your entry for ", id, " in ", comparison.describe(), ". ", note,
                         advice_to_correct(remedy, id),
@@ -216,12 +229,12 @@ EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, st
     Comparison comparison = compare_event_fields(*content, typed, *certificate, *line);
     comparison.compare("origin", origins_after(resolved, *certificate).to_string(),
                        ledger::origins_of(*certificate).to_string());
-    const bool is_own_issue = resolved.has_certificate_issue() && certificate->exporter() == party;
+    std::string_view why;
+    if (resolved.has_certificate_issue() && certificate->exporter() == party) why = conflict_with_issued(*certificate);
+    if ((kind == kReceipt || kind == kPrintedReceipt) && line->by() == party) why = conflict_with_receipt(*certificate);
     const bool can_correct = line->by() == party && is_in_force(state, RulesFeature::kCorrections);
     const std::string_view remedy = can_correct ? remedy_for_entry(kind, *certificate, comparison) : "";
-    return {true,   std::move(comparison),
-            id,     is_own_issue ? conflict_with_issued(*certificate) : std::string_view(),
-            remedy, note_on_corrections(*certificate)};
+    return {true, std::move(comparison), id, why, remedy, note_on_corrections(*certificate)};
   };
   const std::string number = event_certificate_number(resolved);
   if (kind != kRecord) return find_in(number);

@@ -21,6 +21,7 @@ struct EarlierEvent {
   std::string id = {};  ///< The certificate's id.
   /// Set for a cert.issue whose number the signer has in use, because a new number would certify the goods twice. It is
   /// "contradicts_issued" while the certificate can be voided, and then "contradicts_used".
+  /// It is "several_deliveries" for the signer's receipt if that is short or has supplements.
   std::string_view why = {};
   std::string_view remedy = {};  ///< The correction that can give the ledger the event's values, if there is one.
   std::string note = {};         ///< The result of note_on_corrections().

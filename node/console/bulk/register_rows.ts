@@ -117,7 +117,8 @@ function obstacleTo(completed: Completed): string {
     return onLedger ? '' : [...concerns, ...stoppingWarnings(completed).map(({text}) => text)].join(' ');
   }
   if (completed.allocation) return refusalWith(refusal, completed.allocation).message;
-  if (plan?.values?.['remedy']) return translate('register_correctable', plan.values);
+  if (plan?.values?.['remedy'] && plan.why !== 'several_deliveries')
+    return translate('register_correctable', plan.values);
   // The node rejects a receipt's row with the refusal of the record that must precede it.
   const {action} = completed.event;
   const refused = action === 'receipt.confirm' && plan?.step === 'reject' && !plan.why ? 'cert.record' : action;

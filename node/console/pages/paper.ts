@@ -78,7 +78,8 @@ async function drawReceipt(sheet: Sheet): Promise<Drawn> {
     companies: importer ? {...companies, importer: {address: '', ...companies.importer, name: importer.name}} :
                           companies
   });
-  return {content, notices: importer ? [] : ['paper_name_unverifiable']};
+  const notice = certificate['importer_trader'] ? 'paper_name_uninvited' : 'paper_name_unverifiable';
+  return {content, notices: importer ? [] : [notice]};
 }
 
 /// Renders the certificate, or only its fields if the URL asks for the exporter's preprinted form.

@@ -88,6 +88,7 @@ const certificate: Shape = {
   69: ['unattestedCenticarats', integer],
   73: ['banException', 'text'],
   74: ['exceptedBans', ['text']],
+  76: ['deliveries', [{2: ['receiptDay', integer], 3: ['centicarats', integer], 5: ['parcels', integer]}]],
 };
 const incidentReport: Shape = {
   1: ['reporter', 'text'],

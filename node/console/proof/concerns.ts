@@ -96,6 +96,9 @@ function findInDates(certificate: Message, nowMs: number, found: ProvenConcern[]
   const add = (code: string, level: ProvenConcern['level']) =>
       found.push(concern(code, level, '', (expiryDay + 1) * dayMs, {expiry_date: date}));
   if (isUnshipped(certificate) && dayOf(nowMs) > expiryDay) add('expired', 'stop');
+  const {receiptDay, shipDay} = certificate;
+  if (isConfirmed(certificate) && receiptDay !== 0 && receiptDay + timeZoneDays < shipDay)
+    found.push(concern('received_before_shipment', 'note'));
   const trustsReport = (atMs: number) => !certificate['receiptCorrections'] &&
       (certificate['state'] !== 'shipped' || nowMs <= atMs + uncheckedArrivalDays * dayMs);
   const showsArrival = ({event, atMs}: Message) => event === 'receipt.acknowledge' ?
@@ -231,8 +234,12 @@ class Search {
     this.attempt('corrections', () => this.corrections().applied(certificate));
     this.attempt('incidents', () => this.numberReports(certificate['printedNumber'] || certificate['number']));
     const isRestricted = isUnshipped(certificate) || isUnderWay(certificate) || isConfirmed(certificate);
-    if (isRestricted && this.attempt('restrictions', () => this.restrictions().ofCertificate(certificate)))
-      this.attempt('sources', () => this.restrictions().ofMines(certificate));
+    // A later loss, refusal or seizure must not hide a barred shipment that a correction has admitted.
+    const mayAdmit =
+        certificate['state'] !== 'replaced' && (certificate['lastCorrection'] || certificate['replacesCorrected']);
+    const findMeasures = () => this.restrictions()[isRestricted ? 'ofCertificate' : 'ofBarredDay'](certificate);
+    if ((isRestricted || mayAdmit) && this.attempt('restrictions', findMeasures))
+      this.attempt('sources', () => this.restrictions().ofMines(certificate, isRestricted));
     if (certificate['acknowledgement'] && certificate['state'] !== 'replaced')
       this.attempt('trader_reports', () => this.acknowledgement(certificate));
     if (isRestricted && certificate['sources'].length > 0) this.unlistedOrigins(certificate, followsSources);
@@ -332,9 +339,20 @@ class Search {
     };
     this.earlierAcknowledgements(certificate);
     if (doubtsSeals(report)) add('seals');
-    if (report.parcels !== 0 && report.parcels !== parcels)
+    const since = (certificate['deliveries'] as Message[]).filter(({receiptDay}) => receiptDay >= dayOf(report.atMs));
+    const later = (figure: string) => since.reduce((sum: number, delivery) => sum + delivery[figure], 0);
+    const isPartial = since.length > 0 && (isChecked(certificate) || certificate['state'] === 'confirmed') &&
+        !differsFrom(receivedCenticarats - later('centicarats'));
+    const explainsParcels =
+        isPartial && report.parcels < parcels && report.parcels + later('parcels') === certificate['receivedParcels'];
+    if (report.parcels !== 0 && report.parcels !== parcels && !explainsParcels)
       add('importer_parcels', {importer: report.parcels, declared: parcels});
     const importer = caratsText(report.centicarats);
+    if (isPartial) {
+      const values = {importer, later: caratsText(later('centicarats'))};
+      this.found.push(concern('report_partial', 'note', certificate['importer'], report.atMs, values));
+      return;
+    }
     if (differsFrom(centicarats)) add('importer_declared', {importer, declared: caratsText(centicarats)});
     if (isChecked(certificate) && receivedCenticarats !== centicarats && differsFrom(receivedCenticarats))
       add('importer_confirmed', {importer, confirmed: caratsText(receivedCenticarats)});

@@ -100,6 +100,11 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
      "The importing trader reports {importer} ct, but {declared} ct were declared."},
     {"importer_confirmed", "Weight differs from the receipt",
      "The importing trader reports {importer} ct, but the importing office confirmed {confirmed} ct."},
+    {"report_partial", "Later delivery after the report",
+     "The importing trader reported the first {importer} ct. Only the importing office has confirmed the later {later} "
+     "ct."},
+    {"received_before_shipment", "Received before the shipment",
+     "The receipt is dated before the shipment, so one of the two dates is wrong."},
     {"trader_message", "Trader reports a discrepancy", "{trader} wrote to your office: {message}"},
     {"short_delivery", "Short delivery",
      "Part of the goods has not arrived. Received: {received} of {declared} ct, in {received_parcels} of "

@@ -103,6 +103,8 @@ void find_in_dates(const v1::CertificateRecord& certificate, TimeMs now, Finding
   if (is_under_way(certificate) && certificate.printed_number().empty() &&
       day_of(first_seen_on_arrival(certificate, now)) > certificate.expiry_day())
     add("expired_in_transit", kCheck);
+  if (ledger::is_confirmed(certificate) && precedes_shipment(certificate.receipt_day(), certificate.ship_day()))
+    findings.push_back({make_concern("received_before_shipment", kNote, "", 0)});
   const bool is_recorded = !certificate.printed_number().empty();
   const bool had_expired = is_recorded && day_of(TimeMs{certificate.issued_ms()}) > certificate.expiry_day();
   if (certificate.late_cause().empty() && !had_expired) return;
@@ -126,7 +128,22 @@ void find_in_earlier_reports(const v1::CertificateRecord& certificate, Findings&
     findings.push_back({make_concern("seals_corrected", kNote, certificate.importer(), report.at_ms())});
 }
 
+/// Returns the weight and parcels of the deliveries since the trader's report, to which the trader cannot add them.
+v1::Delivery delivered_since_report(const v1::CertificateRecord& certificate) {
+  v1::Delivery sum;
+  for (const v1::Delivery& delivery : certificate.deliveries()) {
+    if (delivery.receipt_day() < day_of(TimeMs{certificate.acknowledgement().at_ms()})) continue;
+    sum.set_weight_centicarats(sum.weight_centicarats() + delivery.weight_centicarats());
+    sum.set_parcels(sum.parcels() + delivery.parcels());
+  }
+  return sum;
+}
+
 }  // namespace
+
+bool precedes_shipment(std::int32_t receipt_day, std::int32_t ship_day) {
+  return receipt_day != 0 && ship_day != 0 && std::int64_t{receipt_day} + 1 < ship_day;
+}
 
 void find_in_record(const v1::CertificateRecord& certificate, TimeMs now, Findings& findings) {
   // A contest outlasts the voiding of the record, so that the importer cannot hide it.
@@ -157,14 +174,25 @@ void find_in_acknowledgement(const StateReader& state, const v1::CertificateReco
   };
   find_in_earlier_reports(certificate, findings);
   if (doubts_seals(report)) add("seals", {});
-  // Rules version 1 accepts an acknowledgement that states no parcels.
-  if (report.parcels() != 0 && report.parcels() != certificate.parcels())
-    add("importer_parcels", {{"importer", report.parcels()}, {"declared", certificate.parcels()}});
 
   const std::int64_t reported = report.weight_centicarats();
   const auto differs_from = [&](std::int64_t weight) {
     return reported != weight && tolerance_in_force(state, TimeMs{report.at_ms()}).differs(reported, weight);
   };
+  const v1::Delivery later = delivered_since_report(certificate);
+  const bool is_partial = later.weight_centicarats() > 0 &&
+                          (is_checked || certificate.state() == v1::CERTIFICATE_STATE_CONFIRMED) &&
+                          !differs_from(certificate.received_centicarats() - later.weight_centicarats());
+  const bool explains_parcels = is_partial && report.parcels() < certificate.parcels() &&
+                                report.parcels() + later.parcels() == certificate.received_parcels();
+  // Rules version 1 accepts an acknowledgement that states no parcels.
+  if (report.parcels() != 0 && report.parcels() != certificate.parcels() && !explains_parcels)
+    add("importer_parcels", {{"importer", report.parcels()}, {"declared", certificate.parcels()}});
+  // A note stays, so that an office cannot erase a reported shortfall with a delivery that never came.
+  if (is_partial)
+    return findings.push_back({make_concern(
+        "report_partial", kNote, certificate.importer(), report.at_ms(),
+        {{"importer", format_hundredths(reported)}, {"later", format_hundredths(later.weight_centicarats())}})});
   if (differs_from(certificate.weight_centicarats()))
     add("importer_declared",
         {{"importer", format_hundredths(reported)}, {"declared", format_hundredths(certificate.weight_centicarats())}});

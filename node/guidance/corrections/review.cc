@@ -105,6 +105,8 @@ bool has_flags_of(const json::object& event, const v1::CorrectionRecord& pending
   v1::Event proposal;
   if (pending.event().empty() || !proposal.ParseFromString(pending.event())) return false;
   const json::object earlier = event_to_json(proposal);
+  // Omitted notes stay as they are on the ledger, not as they were proposed.
+  if (earlier.contains("notes") && !event.contains("notes")) return false;
   return event.contains("with_receipt") == earlier.contains("with_receipt") &&
          event.contains("keep_totals") == earlier.contains("keep_totals") &&
          event.contains("revive") == earlier.contains("revive");

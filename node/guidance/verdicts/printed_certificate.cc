@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <utility>
 
 #include "node/guidance/concerns/certificate_steps.h"
@@ -48,11 +49,17 @@ CertificateAssessment make_assessment(v1::PaperVerdict verdict, const v1::Histor
 }
 
 /// Returns the step that the text of the certificate's state describes, or null. That is the issue and not its
-/// approval, and the first record of the goods at the importer and not their release from seizure.
+/// approval, the receipt and not a later delivery, and the first record of the goods at the importer and not their
+/// release from seizure.
 const v1::HistoryLine* described_step(const v1::CertificateRecord& certificate) {
   const v1::HistoryLine* step = step_into_state(certificate);
   if (step == nullptr) return nullptr;
   if (step->event() == "cert.coapprove") return &certificate.history(0);
+  if (step->event() == "receipt.supplement")
+    for (const v1::HistoryLine& line : std::views::reverse(certificate.history()))
+      if (line.event() == "receipt.confirm" || line.event() == "receipt.record" ||
+          line.event() == "receipt.acknowledge")
+        return &line;
   if (step->event() != "seizure.release") return step;
   for (const v1::HistoryLine& line : certificate.history()) {
     const std::string& event = line.event();

@@ -9,6 +9,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/guidance/concerns/record_concerns.h"
 #include "node/guidance/parameters.h"
 #include "node/guidance/seals.h"
 #include "node/guidance/verdicts/import_receipt.h"
@@ -17,6 +18,7 @@
 #include "node/ledger/certificate/steps.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/transaction.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::guidance {
@@ -97,10 +99,20 @@ void compare_shipment(const StateReader& state, TimeMs now, const v1::Certificat
   compare_parcels(certificate, received, warnings);
 }
 
+void compare_with_ship_day(std::int32_t receipt_day, std::int32_t ship_day, std::vector<EventWarning>& warnings) {
+  if (!precedes_shipment(receipt_day, ship_day)) return;
+  const std::string date = format_date(ship_day);
+  warnings.push_back({"before_shipment",
+                      {{"date", date}},
+                      concat({"The receipt would be dated before the shipment of ", date,
+                              ". Check both dates. The exporter can correct the date of shipment."})});
+}
+
 /// Like compare_shipment(), for a receipt that carries its value on every network.
 template <typename Receipt>
 void compare_confirmation(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
                           const Receipt& receipt, std::vector<EventWarning>& warnings) {
+  compare_with_ship_day(receipt.receipt_day(), certificate.ship_day(), warnings);
   compare_shipment(state, now, certificate, received_in(receipt), warnings);
   if (certificate.has_declared_value() && certificate.value_cents() == 0 && receipt.value_cents() != 0)
     warnings.push_back({"unopened",
@@ -183,10 +195,18 @@ void check_supplement(const StateReader& state, TimeMs now, const v1::Certificat
 void check_amended_declaration(const StateReader& state, TimeMs now, const v1::Event& event,
                                std::vector<EventWarning>& warnings) {
   v1::CorrectCertificate details;
-  if (!event.other().UnpackTo(&details) || details.with_receipt()) return;
+  if (!event.other().UnpackTo(&details)) return;
   const auto draft = amendment_draft(state, event);
   if (!draft || draft->after.received_ms() == 0) return;
   const v1::CertificateRecord& after = draft->after;
+  if (details.ship_day() != after.ship_day()) compare_with_ship_day(after.receipt_day(), details.ship_day(), warnings);
+  if (details.with_receipt()) return;
+  if (after.received_values_size() > 1 && after.value_cents() != draft->before.value_cents() &&
+      after.value_cents() != after.received_value_cents())
+    warnings.push_back({"receipt_value_stays",
+                        {},
+                        "The receipt and the import statistics keep the earlier value, because each delivery has its "
+                        "own confidential value. If that is wrong too, correct the receipt next."});
   const Received received{after.received_centicarats(), after.received_value_cents(), after.received_parcels()};
   if (draft->changes_amounts()) {
     compare_weight(state, now, after, received, warnings);
@@ -209,18 +229,25 @@ void warn_of_withdrawal(const v1::CertificateRecord& certificate, std::vector<Ev
   }
 }
 
+void check_split_parcels(const v1::CertificateRecord& certificate, const v1::CorrectReceipt& event,
+                         std::vector<EventWarning>& warnings) {
+  std::int64_t later = event.parcels();
+  for (const v1::Delivery& delivery : certificate.deliveries())
+    if (delivery.id() != event.supplement()) later += delivery.parcels();
+  if (later >= certificate.received_parcels())
+    warnings.push_back(
+        {"no_parcel_left",
+         {},
+         "No parcel is left for the first delivery. Check the number, unless one parcel came in parts."});
+}
+
 /// Compares the totals that the correction leaves with the declaration.
 void check_corrected_receipt(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
                              v1::CorrectReceipt event, std::vector<EventWarning>& warnings) {
   if (event.without_supplements()) event.clear_value_cents();
   if (event.supplement().empty()) return compare_confirmation(state, now, certificate, event, warnings);
+  if (event.keep_totals() && !event.cancel()) check_split_parcels(certificate, event, warnings);
   const v1::Delivery* delivery = ledger::find_delivery(certificate, event.supplement());
-  if (event.keep_totals() && certificate.has_declared_value() &&
-      (delivery == nullptr || event.cancel() || event.value_cents() != delivery->value_cents()))
-    warnings.push_back({"first_value_stays",
-                        {},
-                        "The first delivery keeps its confidential value, so the total value changes. Afterwards, "
-                        "change the receipt, and give its true total value."});
   if (delivery == nullptr || event.cancel() || event.keep_totals()) return;
   v1::CertificateRecord rest = certificate;
   rest.set_received_centicarats(rest.received_centicarats() - delivery->weight_centicarats());

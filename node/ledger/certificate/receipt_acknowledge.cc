@@ -21,6 +21,12 @@ Result<void> retract_acknowledgement(const Context& context, v1::CertificateReco
                 concat({"the importing trader has already acknowledged receipt", more}));
   };
   if (!context.has(RulesFeature::kRestatedAcknowledgements)) return refuse("");
+  const bool comes_in_parts =
+      certificate.state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT || !certificate.supplements().empty();
+  if (is_confirmed(certificate) && !certificate.unchecked() && comes_in_parts)
+    return refuse(
+        ". Report each later delivery to the importing office, which records it. If you disagree with the office's "
+        "figures, dispute the receipt (event receipt.dispute).");
   if (is_confirmed(certificate) && !certificate.unchecked())
     return refuse(", and an office has confirmed it. If you disagree, dispute the receipt (event receipt.dispute).");
   if (is_confirmed(certificate) && (!can_hold_unchecked(certificate) || !certificate.supplements().empty()))

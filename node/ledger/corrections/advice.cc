@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "node/ledger/certificate/steps.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/corrections/proposals.h"
@@ -49,6 +50,9 @@ std::string advice_on_certificate(const v1::CertificateRecord& certificate, cons
     case Reason::ALREADY_CONFIRMED:
       // The refusal of an adoption has its own advice.
       if (certificate.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY) return {};
+      if (certificate.state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT)
+        return "If more of the goods have arrived, record a later delivery (event receipt.supplement). If the figures "
+               "are wrong, change them (event correct.receipt).";
       return "If its figures are wrong, change them (event correct.receipt). If it belongs to other goods, undo it "
              "(event correct.undo). If it is right, and goods are presented again, hold and report them.";
     case Reason::NOT_IMPORTING_AUTHORITY:
@@ -104,6 +108,9 @@ std::string correction_advice(const Context& context, const EventContent& event,
       reason == Reason::IMPORTER_EMBARGOED || reason == Reason::ZONE_NOT_ALLOWED ||
       (reason == Reason::IMPORTER_NOT_PARTICIPANT && name == "cert.ship"))
     return advice_on_restriction(context, event, error.field);
+  if (const auto* receipt = dynamic_cast<const v1::CorrectReceipt*>(event.message);
+      receipt != nullptr && receipt->keep_totals() && receipt->parcels() == 0 && error.field == "parcels")
+    return "If the delivery was only part of a parcel, give 1. The receipt's total does not change.";
   if (name.starts_with("correct.")) return {};
   if (reason == Reason::SOURCE_OVERDRAWN && !proposes_correction(*event.message))
     return concat({"If the source's own weight is wrong, correct it first (event ",

@@ -42,7 +42,7 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
      "acknowledgement earlier_acknowledgements unchecked history zone late_cause measures second_papers dispute "
      "presented_twice printed_number contest last_correction proposals revision revision_envelope_id "
      "receipt_corrections removed_origins former_importers unattested_centicarats replaces written_off_centicarats "
-     "ban_exception excepted_bans ship_day receipt_day replaces_corrected"},
+     "ban_exception excepted_bans ship_day receipt_day deliveries replaces_corrected"},
     {"CertificateRecord", "allocated", "Every view of the sources states it. Allocation is ordinary in a trading hub."},
     {"CertificateRecord", "value_cents received_value_cents declared_value received_values earlier_values bookings",
      "Concerns reach readers who may not see prices. A warning before the receipt compares the values."},
@@ -52,7 +52,7 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"CertificateRecord", "seals",
      "The ledger has no second report of the numbers. Officers compare them on the page."},
     {"CertificateRecord", "issue_day", "The rules check this date, which statistics use."},
-    {"CertificateRecord", "arrived_ms first_weight_centicarats supplements deliveries receipt_changed_ms",
+    {"CertificateRecord", "arrived_ms first_weight_centicarats supplements receipt_changed_ms",
      "The history has the same facts."},
     {"CertificateRecord", "approvers technical replaced_by closing", "The state has its own verdict."},
     {"CertificateRecord", "vouched_by receipt_vouched_by",
@@ -81,6 +81,9 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"Acknowledgement", "weight_centicarats parcels seals_intact seals_unreported at_ms"},
     {"Acknowledgement", "trader", "The rules accept only the trader that the certificate names."},
     {"Acknowledgement", "value_cents", "Concerns reach readers who may not see prices."},
+    {"Delivery", "receipt_day weight_centicarats parcels"},
+    {"Delivery", "id entered_ms", "They state nothing about the goods."},
+    {"Delivery", "value_cents", "Concerns reach readers who may not see prices."},
     {"Dispute", "cause at_ms closed_ms"},
     {"Dispute", "closed_by decision", "They exist only after the dispute has ended."},
     {"Contest", "cause at_ms"},

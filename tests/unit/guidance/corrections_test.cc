@@ -146,6 +146,18 @@ TEST_F(GuidedCorrection, OnlyTheSameProposalIsARepeatUntilItLapses) {
   EXPECT_EQ(history.unapplied.value().state(), v1::CORRECTION_STATE_LAPSED);
 }
 
+TEST_F(GuidedCorrection, AProposalWithoutTheNotesIsNoRepeat) {
+  certificate_in(world_, v1::CERTIFICATE_STATE_ARRIVED);
+  accept(world_, office_key("BW"),
+         R"({"action":"licence.grant","id":"L1","kind":"mine","holder":"M","area":"BW-A","until_date":"2008-01-01"})",
+         with(R"({"action":"production.note","id":"P1","licence":"L1","carats":"10000"})",
+              {{"mined_day", world_.today()}}));
+  const json::object typed{{"parcels", 7}, {"notes", json::parse(R"([{"note":"P1","carats":"10000"}])")}};
+  propose(typed);
+  EXPECT_TRUE(repeats(typed));
+  EXPECT_FALSE(repeats({{"parcels", 7}}));
+}
+
 TEST_F(GuidedCorrection, AnUndoIsARepeatUnlessItsSenderHasSeenTheFirst) {
   certificate_in(world_, v1::CERTIFICATE_STATE_HELD);
   json::object undo{{"action", "correct.undo"}, {"step", "hold"}};

@@ -12,6 +12,7 @@
 #include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/concerns/assessor.h"
+#include "node/guidance/on_ledger.h"
 #include "node/guidance/rows/write_off_lines.h"
 #include "node/guidance/seals.h"
 #include "node/guidance/verdicts/certificate_ids.h"
@@ -19,6 +20,7 @@
 #include "node/guidance/warnings/warnings.h"
 #include "proto/messages/event.h"
 #include "tests/unit/rules_4/partial_world.h"
+#include "tests/unit/rules_5/correction_events.h"
 
 namespace kimberlite::guidance {
 namespace {
@@ -158,6 +160,35 @@ TEST_P(PaperAndFindings, AReceiptWithTheMeasuredWeightEndsItsConcern) {
   accept(world_, office_key("EC"), with(hold(kNumber), {{"measured_carats", "9000"}}));
   accept(world_, office_key("EC"), ledger::confirm_alone(kNumber, "EC", 900'000));
   EXPECT_THAT(concern_codes(), ElementsAre("short_delivery"));
+}
+
+TEST_P(PaperAndFindings, ALaterDeliveryContradictsNeitherTheReportNorTheReceipt) {
+  export_to("EC");
+  accept(world_, trader("EC"), acknowledge(kNumber, kWeight / 2));
+  accept(world_, office_key("EC"), ledger::confirm_alone(kNumber, "EC", kWeight / 2));
+  const auto day = [&] { return fill_placeholders("{day}", describe_state(world_.state().certificate(kNumber))); };
+  const std::string first_day = day();
+  world_.advance_days(5);
+  EXPECT_THAT(find_on_ledger(world_.state(), ledger::confirm_alone(kNumber, "EC", kWeight / 4), "EC").explain(""),
+              testing::HasSubstr("kimberlite supplement"));
+  accept(world_, office_key("EC"), with(supplement(kNumber, kWeight / 4), {{"id", "S1"}}));
+  EXPECT_THAT(concern_codes(), testing::Contains("short_delivery"));
+  accept(world_, office_key("EC"), with(supplement(kNumber, kWeight / 4), {{"id", "S2"}}));
+  EXPECT_EQ(day(), first_day);
+  if (!is_version_5()) return;
+  EXPECT_THAT(concern_codes(), ElementsAre("report_partial"));
+  EXPECT_THAT(warned(amend_supplement(world_, kNumber, "S1", {{"keep_totals", true}, {"parcels", 99}})),
+              testing::Contains("no_parcel_left"));
+  accept(world_, office_key("EC"), amend_supplement(world_, kNumber, "S1", {{"keep_totals", true}, {"carats", "1"}}));
+  EXPECT_THAT(concern_codes(), testing::Contains("importer_declared"));
+}
+
+TEST_P(PaperAndFindings, AReceiptBeforeTheShipmentCausesAWarning) {
+  export_to("EC");
+  for (const int days : {1, 2}) {
+    const Names found = warned(with(ledger::confirm_alone(kNumber, "EC"), {{"receipt_day", world_.today() - days}}));
+    EXPECT_EQ(std::ranges::count(found, "before_shipment"), days - 1);
+  }
 }
 
 TEST_P(PaperAndFindings, TheStateNamesTheStatedDayOfEachStep) {

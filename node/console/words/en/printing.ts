@@ -52,6 +52,10 @@ export const printingTexts = {
       'A bank can use this receipt to verify the import, but not the importing company’s name. To let the bank ' +
       'verify the name too, the certificate must name the company as its registered importing trader. A typed ' +
       'name is not enough. The company or the authority must then print the receipt from the authority’s website.',
+  paper_name_uninvited:
+      'A bank can use this receipt to verify the import, but not the importing company’s name. For that, the ' +
+      'company needs a key created from its authority’s invitation under that name. The company or the authority ' +
+      'must then print the receipt from the authority’s website.',
   receipt_check: 'Scan the QR code or open {address} to verify this receipt. Printed {time}.',
   paper_no_exporter: 'The exporting company’s name is missing.',
   paper_no_importer: 'The importing company’s name is missing.',

@@ -91,6 +91,10 @@ export const registerTexts = {
   register_correctable:
       'This row differs from certificate {id}. Correct the row. If the ledger is wrong, open the certificate and ' +
       'choose “Correct a mistake”.',
+  register_several_deliveries:
+      'This row differs from the total received for {id}. If it is one of several deliveries, remove the row, and ' +
+      'enter any new delivery on the certificate with “Record the remaining goods”. Otherwise, correct the row or ' +
+      'the receipt.',
   register_corrected:
       'This row repeats an entry that correction {correction} undid or changed. Correct or remove the row. If the ' +
       'row is right, enter it by hand.',

@@ -94,12 +94,16 @@ export const warningTexts = {
   malformed_trader: 'Enter a registered trader ID, such as BW-TRADER-01. Never enter a company’s name here.',
   doubt_ambiguous: 'Several certificates have the number {number}. Enter one of these IDs instead: {ids}.',
   doubt_unknown_origin: 'Some of these diamonds are of unknown origin. The certificate will state that.',
+  doubt_before_shipment:
+      'The receipt would be dated before the shipment of {date}. Check both dates. The exporter can correct the ' +
+      'date of shipment.',
+  doubt_receipt_value_stays:
+      'The receipt and the import statistics keep the earlier value, because each delivery has its own confidential ' +
+      'value. If that is wrong too, correct the receipt next.',
+  doubt_no_parcel_left: 'No parcel is left for the first delivery. Check the number, unless one parcel came in parts.',
   doubt_several_deliveries:
       'The statistics apply this change to the first delivery, of {date}. The figures are the totals of all ' +
       'deliveries. If the mistake is in a later delivery, correct that one instead.',
-  doubt_first_value_stays:
-      'The first delivery keeps its confidential value, so the total value changes. Afterwards, change the receipt, ' +
-      'and give its true total value.',
   doubt_deliveries_merged:
       'The statistics will count all deliveries of these goods on {date}. To keep their dates, change the receipt ' +
       'separately, at your own government’s node.',
@@ -125,6 +129,10 @@ export const warningTexts = {
   doubt_revoked_source:
       'The goods include diamonds mined under the revoked licence {licence}. Check why it was revoked.',
   doubt_mined_in_closure: 'The goods of the production note {record} were mined while the area {area} was closed.',
+  doubt_shipped_in_closure: 'The goods left while their mining area {area} was closed.',
+  doubt_shipped_under_measure: 'The goods left while the measure {measure} barred this trade.',
+  doubt_area_has_closure: 'The area {area} is or was closed. After this correction, certificates will show ' +
+      'a concern if these goods were mined or shipped during the closure.',
   doubt_unknown_area:
       'None of your licences or certificates names exactly the area {zone}. Check the spelling, or the intended area ' +
       'may stay open.',
