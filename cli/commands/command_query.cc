@@ -37,7 +37,9 @@
 #include "cli/terminal/record_table.h"
 #include "cli/terminal/state_key.h"
 #include "cli/terminal/table.h"
+#include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/assert.h"
 #include "proto/base/formats.h"
@@ -85,7 +87,15 @@ std::vector<std::string> fetch_record_notes(const Context& context, const Client
   const auto importer = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& state) {
     return ledger::Transaction(state).find<v1::ParticipantRecord>(certificate.importer());
   });
-  return certificate_notes(certificate, now, *parameters, importer && *importer ? **importer : v1::ParticipantRecord());
+  auto notes =
+      certificate_notes(certificate, now, *parameters, importer && *importer ? **importer : v1::ParticipantRecord());
+  const std::string attached_key = ledger::key_of<v1::NotesRecord>(certificate.number());
+  const auto attached =
+      call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(attached_key); });
+  if (attached && !attached->value().empty())
+    notes.push_back("notes are attached, which the verdict ignores; read them with `kimberlite show " + attached_key +
+                    "`");
+  return notes;
 }
 
 /// Returns the verdict on the printed certificate with this number, or nullopt if no node responds.

@@ -312,6 +312,18 @@ void print_explained(const Context& context, const TableOptions& options, const 
   if (table == "proven_totals" && !result.rows.empty()) print_unchecked_totals(context, kProvenTotalKey, options.file);
 }
 
+/// Replaces the advice to confirm goods that a concern stops, such as an import ban. The view `today` knows no
+/// concerns.
+void advise_holding_stopped_goods(const ListedConcerns& concerns, const std::vector<std::string>& ids,
+                                  QueryResult& today) {
+  const auto event = std::ranges::find(today.columns, "event") - today.columns.begin();
+  const auto next = std::ranges::find(today.columns, "next") - today.columns.begin();
+  if (std::max(event, next) == std::ssize(today.columns)) return;
+  for (std::size_t row = 0; row < ids.size(); ++row)
+    if (today.rows[row][event].text == "receipt.confirm" && concerns.has_stop(ids[row]))
+      today.rows[row][next] = {"Do not release the goods: kimberlite show " + ids[row]};
+}
+
 /// Prints a result as JSON lines or text. Rows about certificates and lots get their concerns, unless they come from a
 /// file, which lacks the records for an assessment.
 void print_with_concerns(const Context& context, const TableOptions& options, const std::string& table,
@@ -332,6 +344,7 @@ void print_with_concerns(const Context& context, const TableOptions& options, co
     }
     return;
   }
+  if (table == "today") advise_holding_stopped_goods(concerns, ids, result);
   if (table == tables::kSearch) result = without_search_details(std::move(result));
   if (std::ranges::any_of(ids, [&](const std::string& id) { return !concerns.summary(id).empty(); })) {
     result.columns.emplace_back("concerns");

@@ -120,7 +120,8 @@ std::string changes_in_row(const QueryResult& corrections, std::size_t row) {
                                                             {"origins", "origins"},
                                                             {"licence_kind", "kind"},
                                                             {"holder", "holder"},
-                                                            {"until_date", "last day"}};
+                                                            {"until_date", "last day"},
+                                                            {"mined_date", "date of mining"}};
   const auto cell = [&](std::string_view name) { return trace_cell(corrections, row, name); };
   const auto shown = [&](const std::string& name) {
     const std::string text = name.ends_with("centicarats") ? trace_amount(corrections, row, name) : cell(name);
@@ -138,6 +139,11 @@ std::string changes_in_row(const QueryResult& corrections, std::size_t row) {
     const std::string after = shown(absl::StrCat("after_", column));
     if (before != after) changes.push_back(absl::StrCat(label, " ", before, " to ", after));
   }
+  // The change of state already shows a shipment that was added or undone.
+  if (const std::string before = cell("before_ship_date"), after = cell("after_ship_date");
+      !before.empty() && !after.empty() && before != after)
+    changes.push_back(absl::StrCat("shipment date ", before, " to ", after));
+  if (cell("before_revoked") != cell("after_revoked")) changes.emplace_back("revocation undone");
   if (!cell("removed_origins").empty()) changes.push_back("origins removed: " + cell("removed_origins"));
   if (!changes.empty()) return absl::StrJoin(changes, ", ");
   return cell("widens") == "1" ? "sources" : "other details";

@@ -137,6 +137,15 @@ std::string ListedConcerns::summary(const std::string& id) const {
   return absl::StrJoin(parts, "; ");
 }
 
+bool ListedConcerns::has_stop(const std::string& id) const {
+  const auto record = records_.find(id);
+  if (record == records_.end()) return false;
+  return std::ranges::any_of(listed_array_at(record->second, "concerns"), [](const boost::json::value& concern) {
+    return concern.is_object() &&
+           text_at(concern.get_object(), "level") == guidance::level_name(guidance::ConcernLevel::kStop);
+  });
+}
+
 void ListedRecords::add(std::string id, boost::json::object line, std::vector<std::string> cells) {
   ids_.push_back(std::move(id));
   waiting_.emplace_back(std::move(line), std::move(cells));

@@ -43,6 +43,8 @@ class ListedConcerns {
   void add_to_json(const std::string& id, boost::json::object& row) const;
   /// Returns the worst concerns by their titles, such as "STOP: Duplicate reported", or "" if there are none.
   [[nodiscard]] std::string summary(const std::string& id) const;
+  /// Returns true if the id was assessed, and a concern stops its goods.
+  [[nodiscard]] bool has_stop(const std::string& id) const;
 
  private:
   const Context& context_;

@@ -221,7 +221,8 @@ void print_evidence_summary(std::ostream& out, const custody::VerifiedEvidence& 
   print_reexports(out, evidence);
   print_chain_write_offs(out, evidence);
   print_chain_corrections(out, as_query_result(custody::correction_rows(evidence.corrections)));
-  out << "\nThe file shows what the authorities recorded, and nothing that happened after its block.\n";
+  out << "\nThe file shows what the authorities recorded, and nothing that happened after its block.\n"
+         "It omits notes attached to certificates. To read those, run `kimberlite show notes/NUMBER`.\n";
 }
 
 boost::json::object evidence_to_json(const custody::VerifiedEvidence& evidence, std::string_view trusted_by,

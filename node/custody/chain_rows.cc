@@ -146,10 +146,11 @@ ChainRows correction_rows(const std::vector<Correction>& corrections) {
                    "removed_origins", "before_state", "before_importer", "before_weight_centicarats",
                    "before_received_centicarats", "before_zone", "before_licence",
                    "before_origins", "before_licence_kind", "before_holder", "before_until_date", "before_cancelled",
-                   "before_allocated", "after_state", "after_importer",
+                   "before_allocated", "before_ship_date", "before_mined_date", "before_revoked",
+                   "after_state", "after_importer",
                    "after_weight_centicarats", "after_received_centicarats", "after_zone", "after_licence",
                    "after_origins", "after_licence_kind", "after_holder", "after_until_date", "after_cancelled",
-                   "after_allocated"}};
+                   "after_allocated", "after_ship_date", "after_mined_date", "after_revoked"}};
   // clang-format on
   const auto weight = [](std::int64_t centicarats) { return centicarats == 0 ? value() : value(centicarats); };
   for (const Correction& one : corrections) {
@@ -159,7 +160,8 @@ ChainRows correction_rows(const std::vector<Correction>& corrections) {
       row.insert(row.end(),
                  {facts->state, facts->importer, weight(facts->weight_centicarats), weight(facts->received_centicarats),
                   facts->zone, facts->licence, facts->origins, facts->licence_kind, facts->holder, facts->until_date,
-                  facts->is_cancelled ? 1 : 0, facts->has_allocated_sources ? 1 : 0});
+                  facts->is_cancelled ? 1 : 0, facts->has_allocated_sources ? 1 : 0, facts->ship_date,
+                  facts->mined_date, facts->is_revoked ? 1 : 0});
     table.rows.push_back(std::move(row));
   }
   return table;

@@ -90,6 +90,9 @@ struct CorrectedFacts {
   std::string until_date;  ///< The last day of a licence.
   bool is_cancelled{};     ///< True for a cancelled licence or note.
   bool has_allocated_sources{};
+  std::string ship_date;
+  std::string mined_date;
+  bool is_revoked{};
 };
 
 /// A correction that has taken effect.

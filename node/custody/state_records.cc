@@ -161,7 +161,11 @@ CorrectedFacts corrected_facts_of(const v1::CorrectedRecord& copy) {
           .holder = copy.licence().holder(),
           .until_date = date_text(copy.licence().until_day()),
           .is_cancelled = copy.licence().cancelled() || copy.note().cancelled(),
-          .has_allocated_sources = certificate.allocated()};
+          .has_allocated_sources = certificate.allocated(),
+          .ship_date = date_text(certificate.ship_day() != 0 ? certificate.ship_day()
+                                                             : day_of(TimeMs{certificate.shipped_ms()})),
+          .mined_date = date_text(copy.note().mined_day()),
+          .is_revoked = copy.licence().revoked_ms() != 0};
 }
 
 Correction chain_correction_of(const RecordName& about, const v1::CorrectionRecord& record) {

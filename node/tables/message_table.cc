@@ -70,8 +70,8 @@ constexpr std::pair<const char*, const char*> kCorrectedFields[] = {
     {"certificate",
      "state exporter importer exporter_trader importer_trader weight_centicarats value_cents shipped_ms ship_day "
      "received_ms receipt_day received_centicarats received_value_cents zone origin origins unknown_origin allocated"},
-    {"licence", "holder area kind until_day cancelled"},
-    {"note", "holder licence weight_centicarats cancelled"},
+    {"licence", "holder area kind until_day cancelled revoked_ms"},
+    {"note", "holder licence weight_centicarats cancelled mined_day"},
     {"write_off", "trader weight_centicarats cancelled"},
 };
 

@@ -75,9 +75,9 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "after_ship_date after_received after_receipt_date after_received_centicarats "
      "after_zone after_licence_area after_note_licence after_licence_holder "
      "before_origin before_origins before_unknown_origin before_licence_kind before_licence_until_date "
-     "before_licence_cancelled before_note_cancelled "
+     "before_licence_cancelled before_note_cancelled before_licence_revoked before_note_mined_date "
      "after_origin after_origins after_unknown_origin after_licence_kind after_licence_until_date "
-     "after_licence_cancelled after_note_cancelled "
+     "after_licence_cancelled after_note_cancelled after_licence_revoked after_note_mined_date "
      "after_note_holder after_note_weight_centicarats before_allocated before_write_off_trader "
      "before_write_off_weight_centicarats before_write_off_cancelled after_allocated after_write_off_trader "
      "after_write_off_weight_centicarats after_write_off_cancelled",

@@ -201,10 +201,11 @@ constexpr TablePolicy kViewPolicies[] = {
     {"custody_corrections", kDerivedView,
      "kind record correction action step applied signed_by cause widens removed_origins before_state before_importer "
      "before_weight_centicarats before_received_centicarats before_zone before_licence "
-     "before_origins before_licence_kind before_holder before_until_date before_cancelled before_allocated after_state "
-     "after_importer "
+     "before_origins before_licence_kind before_holder before_until_date before_cancelled before_allocated "
+     "before_ship_date before_mined_date before_revoked after_state after_importer "
      "after_weight_centicarats after_received_centicarats after_zone after_licence "
-     "after_origins after_licence_kind after_holder after_until_date after_cancelled after_allocated"},
+     "after_origins after_licence_kind after_holder after_until_date after_cancelled after_allocated "
+     "after_ship_date after_mined_date after_revoked"},
     {"mining_trace", kDerivedView,
      "depth kind record drawn_by drawn_centicarats share_centicarats licence licence_kind holder zone mined "
      "licence_revoked allocated"},

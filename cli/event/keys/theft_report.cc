@@ -104,16 +104,26 @@ std::optional<std::string> written_remedy(const v1::Event& event, const std::str
   return absl::StrReplaceAll(std::string(known->text), values);
 }
 
+std::string replacement_remedy(const SignedAct& act) {
+  const std::string& number = act.event.certificate_replace().number();
+  return absl::StrCat("A replacement cannot be undone, and the thief can print ", number,
+                      ". Ask the importer to hold any goods with either number. Run `kimberlite lost ", number,
+                      " --cause theft --as ", act.party, "` and `kimberlite replace NEW_NUMBER --replaces ", number,
+                      " --as ", act.party, "`, and send the importer the new certificate.");
+}
+
 /// Returns a remedy that only the schema is needed for.
 std::string general_remedy(const SignedAct& act, const TheftFindings& found) {
   const auto content = open_event(act.event);
   if (!content) return "Upgrade this program, and review again.";
   const std::string record = required_record_key(*content);
+  if (act.event.has_certificate_replace()) return replacement_remedy(act);
   if (record.starts_with("certificate/") && has_feature(found.rules_version, RulesFeature::kCorrections))
     return "`kimberlite correct " + record.substr(record.find('/') + 1) + "` lists what you can do.";
   if (has_feature(found.rules_version, RulesFeature::kCorrections)) {
     const std::string_view name = content->kind->name;
     const std::string rest = absl::StrCat(text_at(event_to_json(act.event), "id"), " --cause theft --as ", act.party);
+    if (name == "licence.revoke") return "Run `kimberlite correct licence " + rest + " --revive`.";
     if (name == "stock.write_off") return "Run `kimberlite correct write-off " + rest + "`.";
     if (name == "production.note" || name == "purchase.note")
       return "Run `kimberlite correct note " + rest + " --cancel`.";
@@ -124,7 +134,8 @@ std::string general_remedy(const SignedAct& act, const TheftFindings& found) {
 
 std::string fields_in_one_line(const v1::Event& event) {
   boost::json::object fields = event_to_json(event);
-  for (const char* unreadable : {"action", "proof", "proofs", "encrypted_value"}) fields.stable_erase(unreadable);
+  for (const char* unreadable : {"action", "proof", "proofs", "encrypted_value", "first_value"})
+    fields.stable_erase(unreadable);
   std::string line;
   for (const FlatField& field : flatten_fields(fields))
     absl::StrAppend(&line, line.empty() ? "" : "; ", field.label, " ", field.value);
@@ -194,6 +205,11 @@ ActRemedy remedy_for(const SignedAct& act, const TheftFindings& found) {
                          key.importing() ? " --importing" : "",
                          key.to_ms() == 0 ? "" : " --to " + format_time(TimeMs{key.to_ms()}), " --as ", party, "`.")};
   }
+  if (act.event.has_certificate_lost())
+    for (const SignedAct& later : found.acts)
+      if (later.event.has_certificate_replace() &&
+          later.event.certificate_replace().replaces() == act.event.certificate_lost().number())
+        return {absl::StrCat("The certificate was then replaced. Follow the advice for entry ", later.log_index, ".")};
   if (auto inverse = inverse_of(act.event)) {
     std::string text = "Run `" + command_that_sends(*inverse, party) + "`.";
     if (inverse->has_certificate_void()) text += " If the goods were shipped, ask the importer to hold them.";

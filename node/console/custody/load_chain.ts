@@ -78,6 +78,9 @@ function correctionIn(row: Row): Correction {
     licenceKind: text(`${when}_licence_kind`),
     holder: text(`${when}_holder`),
     untilDate: text(`${when}_until_date`),
+    shipDate: text(`${when}_ship_date`),
+    minedDate: text(`${when}_mined_date`),
+    revoked: Boolean(row[`${when}_revoked`]),
     cancelled: Boolean(row[`${when}_cancelled`]),
     allocated: Boolean(row[`${when}_allocated`]),
   });

@@ -73,6 +73,9 @@ export interface CorrectedFacts {
   licenceKind: string;
   holder: string;
   untilDate: string;
+  shipDate: string;
+  minedDate: string;
+  revoked: boolean;
   cancelled: boolean;
   allocated: boolean;
 }

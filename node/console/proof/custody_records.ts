@@ -211,7 +211,7 @@ export function readLastCorrection(kind: Correction['kind'], value: Uint8Array):
 }
 
 function correctedFactsOf({certificate, licence, note}: Message = {}): CorrectedFacts {
-  const {origin, origins = [], unknownOrigin} = certificate ?? {};
+  const {origin, origins = [], unknownOrigin, shipDay, shippedMs = 0n} = certificate ?? {};
   return {
     state: nameOf(states, certificate?.state ?? 0n) ?? '',
     importer: certificate?.importer ?? '',
@@ -223,6 +223,9 @@ function correctedFactsOf({certificate, licence, note}: Message = {}): Corrected
     licenceKind: licence?.kind ?? '',
     holder: licence?.holder ?? '',
     untilDate: dateOf(licence?.untilDay ?? 0n) ?? '',
+    shipDate: dateOf(shipDay || shippedMs / BigInt(dayMs)) ?? '',
+    minedDate: dateOf(note?.minedDay ?? 0n) ?? '',
+    revoked: Boolean(licence?.revokedMs),
     cancelled: Boolean(licence?.cancelled || note?.cancelled),
     allocated: Boolean(certificate?.allocated),
   };

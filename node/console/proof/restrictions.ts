@@ -66,7 +66,8 @@ export class Restrictions {
   }
 
   /// Compares a certificate with the mines behind its export note. Call it after ofCertificate().
-  ofMines(certificate: Message): void {
+  /// Current closures count only if `isRestricted`.
+  ofMines(certificate: Message, isRestricted: boolean): void {
     const mines = minesBehind(this.records, certificate);
     if (mines.length === 0) return this.ofClosedDays(certificate, []);
     const {exporter, zone, shipDay, shippedMs} = certificate;
@@ -77,7 +78,7 @@ export class Restrictions {
     const later = mines.find(({minedDay}) => shipped !== 0 && minedDay > shipped);
     if (later) this.found.push(concern('mined_after_export', 'check', '', 0, {record: later.note}));
     this.ofClosedDays(certificate, mines);
-    if (this.found.some(({code, source}) => code === 'trade_barred' && !source)) return;
+    if (!isRestricted || this.found.some(({code, source}) => code === 'trade_barred' && !source)) return;
     const areas = [...new Set(mines.map(({area}) => area))];
     if (!isUnshipped(certificate) || this.version < notedClosuresVersion)
       this.ofAreas(exporter, areas.filter((area) => isUnshipped(certificate) || !isSameArea(exporter, area, zone)));
@@ -147,7 +148,7 @@ export class Restrictions {
   }
 
   /// Finds goods that were shipped on a day at both ends of which a measure barred their trade.
-  private ofBarredDay(certificate: Message): void {
+  ofBarredDay(certificate: Message): void {
     const {exporter, importer, shipDay, shippedMs, printedNumber} = certificate;
     if (shippedMs === 0 || printedNumber) return;
     const barAt = (atMs: number) => {

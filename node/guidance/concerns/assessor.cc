@@ -57,6 +57,13 @@ std::int32_t first_receipt_day(const v1::CertificateRecord& import) {
   return std::min(import.receipt_day(), day_of(TimeMs{import.acknowledgement().at_ms()}));
 }
 
+/// Returns true if a correction may have admitted a barred shipment, which a later loss, refusal or seizure must not
+/// hide. A replacement takes over the concerns of the lost certificate.
+bool may_admit_barred_shipment(const v1::CertificateRecord& certificate) {
+  return ledger::is_in_use(certificate) && certificate.state() != v1::CERTIFICATE_STATE_REPLACED &&
+         (!certificate.last_correction().empty() || certificate.replaces_corrected());
+}
+
 Concern without_details(const Concern& concern) {
   return {.kind = concern.kind, .level = concern.level, .is_withheld = true};
 }
@@ -193,8 +200,13 @@ class Assessor::Search {
     const std::string printed_number(printed_number_of(certificate.number()));
     if (ledger::is_in_use(certificate) && (certificate.second_papers() == 0 || printed_number != certificate.number()))
       attempt(Facts::kIncidents, result, [&] { find_number_reports(state_, printed_number, findings); });
-    if (is_subject_to_restrictions(certificate) &&
-        attempt(Facts::kRestrictions, result, [&] { find_restrictions(rules(), certificate, findings); }))
+    const bool is_restricted = is_subject_to_restrictions(certificate);
+    const auto find_measures = [&] {
+      if (is_restricted) return find_restrictions(rules(), certificate, findings);
+      find_shipment_under_measure(rules(), certificate, findings);
+    };
+    if ((is_restricted || may_admit_barred_shipment(certificate)) &&
+        attempt(Facts::kRestrictions, result, find_measures))
       attempt(Facts::kSources, result, [&] { find_in_notes(certificate, findings); });
     attempt(Facts::kTraderReports, result, [&] { find_in_acknowledgement(state_, certificate, findings); });
     find_messages(certificate, findings, result);
@@ -212,7 +224,7 @@ class Assessor::Search {
     if (!mines) throw RecordUnavailable{};
     find_contradictions(rules(), certificate, *mines, findings);
     find_shipment_in_closure(rules(), certificate, *mines, findings);
-    find_closed_mines(rules(), certificate, *mines, findings);
+    if (is_subject_to_restrictions(certificate)) find_closed_mines(rules(), certificate, *mines, findings);
   }
 
   void find_uncovered_note(const v1::TradeNoteRecord& note, Findings& findings) const {

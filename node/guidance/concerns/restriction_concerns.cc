@@ -126,6 +126,11 @@ void find_restrictions(const ledger::Context& context, const v1::CertificateReco
   find_closure(context, certificate.exporter(), {certificate.zone()}, findings);
   // Only a correction can admit such a shipment, and older proofs lack the importer's measures.
   if (certificate.last_correction().empty() && !certificate.replaces_corrected()) return;
+  find_shipment_under_measure(context, certificate, findings);
+}
+
+void find_shipment_under_measure(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                                 Findings& findings) {
   if (const auto measure = ledger::measure_at_shipment(context, certificate))
     findings.push_back(
         {make_concern("shipped_under_measure", ConcernLevel::kCheck, "", 0, {{"measure", measure->id()}})});

@@ -27,6 +27,10 @@ void find_restrictions(const ledger::Context& context, const v1::CertificateReco
 void find_restrictions(const ledger::Context& context, const v1::LotRecord& lot, Findings& findings);
 void find_restrictions(const ledger::Context& context, const v1::LicenceRecord& licence, Findings& findings);
 
+/// Appends a concern if the goods left while a measure barred their trade.
+void find_shipment_under_measure(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                                 Findings& findings);
+
 /// Appends the closures that cover the certificate's mines, unless `findings` already has them for its zone.
 void find_closed_mines(const ledger::Context& context, const v1::CertificateRecord& certificate,
                        const std::vector<ledger::MinedGoods>& mines, Findings& findings);

@@ -5,9 +5,11 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "node/guidance/concerns/mine_concerns.h"
+#include "node/guidance/concerns/restriction_concerns.h"
 #include "node/guidance/rules_view.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/mines.h"
+#include "node/ledger/lookups/closed_areas.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
@@ -29,6 +31,11 @@ void warn_of_old_production(std::int32_t mined_day, TimeMs now, std::vector<Even
                       concat({"The date of mining, ", date, ", is more than a year ago. Check the year."})});
 }
 
+void warn_of_findings(const Findings& findings, std::vector<EventWarning>& warnings) {
+  for (const Finding& found : findings)
+    warnings.push_back({found.concern.code(), found.concern.values, describe(found.concern)});
+}
+
 /// `certificate` has the exporter, the zone and the date of shipment to compare, if any.
 void warn_of_mines(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
                    const ledger::NoteDraws& draws, std::vector<EventWarning>& warnings) {
@@ -37,8 +44,7 @@ void warn_of_mines(const StateReader& state, TimeMs now, const v1::CertificateRe
   Findings findings;
   RulesView rules(state, now);
   find_contradictions(rules.context(), certificate, *mines, findings);
-  for (const Finding& found : findings)
-    warnings.push_back({found.concern.code(), found.concern.values, describe(found.concern)});
+  warn_of_findings(findings, warnings);
   if (const auto mine = std::ranges::find_if(*mines, &ledger::MinedGoods::is_revoked); mine != mines->end())
     warnings.push_back({"revoked_source",
                         {{"licence", mine->licence}},
@@ -55,12 +61,83 @@ void warn_of_purchase(const StateReader& state, TimeMs now, const v1::PurchaseNo
   warn_of_mines(state, now, goods, purchase.sources(), warnings);
 }
 
+/// Warns of the restrictions against which the goods left according to the amendment, but not according to the record.
+void warn_of_admitted_shipment(const StateReader& state, TimeMs now, v1::CertificateRecord certificate,
+                               const v1::CorrectCertificate& details, std::vector<EventWarning>& warnings) {
+  if (certificate.shipped_ms() == 0 ||
+      (details.ship_day() == certificate.ship_day() && details.zone() == certificate.zone() && details.notes().empty()))
+    return;
+  RulesView rules(state, now);
+  const auto violations = [&](const ledger::NoteDraws& draws) {
+    const auto mines = ledger::mines_behind(ledger::Transaction(state), draws);
+    Findings findings;
+    find_shipment_in_closure(rules.context(), certificate, mines.value_or(std::vector<ledger::MinedGoods>()), findings);
+    find_shipment_under_measure(rules.context(), certificate, findings);
+    return findings;
+  };
+  const ledger::NoteDraws draws = noted_draws(ledger::Transaction(state), certificate);
+  const Findings known = violations(draws);
+  // As in the rules, a later date moves the time of the shipment forward.
+  if (details.ship_day() != certificate.ship_day())
+    certificate.set_shipped_ms(std::max(certificate.shipped_ms(), std::min(details.ship_day() * kDayMs, now.value)));
+  certificate.set_ship_day(details.ship_day());
+  certificate.set_zone(details.zone());
+  Findings admitted = violations(details.notes().empty() ? draws : details.notes());
+  for (const Finding& old : known)
+    std::erase_if(admitted, [&](const Finding& one) { return one.concern.values == old.concern.values; });
+  warn_of_findings(admitted, warnings);
+}
+
+/// The state does not list the exports of a licence or a note, so any closure of the new area causes the warning.
+void warn_of_new_area(const StateReader& state, TimeMs now, const std::string& former_licence, const std::string& area,
+                      std::vector<EventWarning>& warnings) {
+  if (area.empty() || !is_record_id(former_licence)) return;
+  const auto former = ledger::Transaction(state).find<v1::LicenceRecord>(former_licence);
+  if (!former) return;
+  const auto is_new_area = [&](const std::string& name) {
+    return ledger::is_same_area(former->participant(), name, area);
+  };
+  if (is_new_area(former->area())) return;
+  RulesView rules(state, now);
+  const v1::ClosedAreasRecord areas = ledger::load_closed_areas(rules.context(), former->participant());
+  if (std::ranges::none_of(areas.closures(), is_new_area, &v1::AreaClosure::zone)) return;
+  warnings.push_back({"area_has_closure",
+                      {{"area", area}},
+                      concat({"The area ", area, " is or was closed. After this correction, certificates will show ",
+                              "a concern if these goods were mined or shipped during the closure."})});
+}
+
+void warn_of_corrected_note(const StateReader& state, TimeMs now, const v1::CorrectNote& details,
+                            std::vector<EventWarning>& warnings) {
+  if (details.cancel() || !is_record_id(details.id()) || !is_record_id(details.licence())) return;
+  const ledger::Transaction records(state);
+  const auto note = records.find<v1::TradeNoteRecord>(details.id());
+  const auto licence = records.find<v1::LicenceRecord>(details.licence());
+  if (!note || !licence) return;
+  v1::CertificateRecord goods;
+  goods.set_exporter(note->participant());
+  if (!details.sources().empty()) return warn_of_mines(state, now, goods, details.sources(), warnings);
+  const ledger::MinedGoods mine{.note = details.id(),
+                                .mined_day = details.mined_day(),
+                                .licence = details.licence(),
+                                .area = licence->area(),
+                                .noted_at = TimeMs{note->noted_ms()}};
+  Findings findings;
+  RulesView rules(state, now);
+  find_contradictions(rules.context(), goods, {mine}, findings);
+  warn_of_findings(findings, warnings);
+  if (findings.empty()) warn_of_new_area(state, now, note->licence(), licence->area(), warnings);
+}
+
 }  // namespace
 
 void add_note_warnings(const StateReader& state, const v1::Event& event, TimeMs now,
                        std::vector<EventWarning>& warnings) {
   if (v1::ProductionNote note; event.other().UnpackTo(&note)) warn_of_old_production(note.mined_day(), now, warnings);
   if (v1::PurchaseNote note; event.other().UnpackTo(&note)) warn_of_purchase(state, now, note, warnings);
+  if (v1::CorrectNote note; event.other().UnpackTo(&note)) warn_of_corrected_note(state, now, note, warnings);
+  if (v1::CorrectLicence licence; event.other().UnpackTo(&licence))
+    warn_of_new_area(state, now, licence.id(), licence.area(), warnings);
 
   v1::ExportNote link;
   v1::CorrectCertificate details;
@@ -72,6 +149,7 @@ void add_note_warnings(const StateReader& state, const v1::Event& event, TimeMs 
   const std::string number = event_certificate_number(event);
   auto certificate = is_certificate_id(number) ? records.find<v1::CertificateRecord>(number) : std::nullopt;
   if (!certificate) return;
+  if (amends) warn_of_admitted_shipment(state, now, *certificate, details, warnings);
   ledger::NoteDraws draws = links ? link.sources() : details.notes();
   if (draws.empty()) draws = noted_draws(records, *certificate);
   if (draws.empty()) return;

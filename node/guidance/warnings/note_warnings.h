@@ -3,6 +3,8 @@
 // - "zone_differs", "mined_after_export": the certificate will have that concern after the event.
 // - "revoked_source": the goods were mined under a licence that has been revoked.
 // - "mined_in_closure": the goods were mined while their area was closed.
+// - "shipped_in_closure", "shipped_under_measure": a correction admits that the goods left against a restriction.
+// - "area_has_closure": a correction moves a licence or a note into an area that is or was closed.
 // - "old_production": the date of mining is more than a year ago.
 // - "notes_stay_drawn": a certificate ends, but keeps the carats of its export note.
 // - "repeat_note": another production note has the same licence, weight and date.

@@ -49,11 +49,13 @@ SELECT json_extract(r.value, '$[0]'), c.about, c.key, c.action, c.step, c.ended,
   ltrim(coalesce(before_origins, before_origin, '') || iif(before_unknown_origin, '; unknown', ''), '; '),
   before_licence_kind, before_licence_holder, before_licence_until_date,
   coalesce(before_licence_cancelled, before_note_cancelled), before_allocated,
+  coalesce(before_ship_date, substr(before_shipped, 1, 10)), before_note_mined_date, before_licence_revoked IS NOT NULL,
   after_state, after_importer, coalesce(nullif(after_weight_centicarats, 0), after_note_weight_centicarats),
   after_received_centicarats, coalesce(after_zone, after_licence_area), after_note_licence,
   ltrim(coalesce(after_origins, after_origin, '') || iif(after_unknown_origin, '; unknown', ''), '; '),
   after_licence_kind, after_licence_holder, after_licence_until_date,
-  coalesce(after_licence_cancelled, after_note_cancelled), after_allocated
+  coalesce(after_licence_cancelled, after_note_cancelled), after_allocated,
+  coalesce(after_ship_date, substr(after_shipped, 1, 10)), after_note_mined_date, after_licence_revoked IS NOT NULL
 FROM json_each(?1) r CROSS JOIN corrections c ON c.about = json_extract(r.value, '$[1]')
 WHERE +c.state = 'applied' AND json_extract(r.value, '$[0]') =
   CASE c.action WHEN 'correct.licence' THEN 'licence' WHEN 'correct.note' THEN 'note' ELSE 'certificate' END

@@ -76,7 +76,10 @@ custody::Correction chain_correction_in(const Statement& row) {
             .holder = text(),
             .until_date = text(),
             .is_cancelled = number() != 0,
-            .has_allocated_sources = number() != 0};
+            .has_allocated_sources = number() != 0,
+            .ship_date = text(),
+            .mined_date = text(),
+            .is_revoked = number() != 0};
   };
   return {.record = {.kind = text(), .name = text()},
           .id = text(),

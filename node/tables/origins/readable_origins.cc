@@ -94,7 +94,8 @@ std::vector<std::string_view> make_origins_readable(std::string_view table, Quer
   std::vector<std::string_view> footnotes{
       table == "holdings"
           ? "\"ct\" is the weight of these stones in each record, so the same stones count in several records.\n"
-            "Only the remaining and the written-off carats count each stone once."
+            "Only the remaining and the written-off carats count each stone once.\n"
+            "Nothing counts as remaining in transit, under seizure, or where only the exporter recorded the receipt."
           : "\"ct\" is the shipped weight, and \"confirmed ct\" the part of it on certificates that have a receipt.\n"
             "Stones count again at each border that they cross. Goods of unknown origin count under \"unknown\"."};
   for (const OptionalFigure& figure : kOptionalFigures)

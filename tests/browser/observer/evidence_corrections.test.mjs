@@ -196,6 +196,7 @@ test('all of them list the corrections of a lost certificate with its replacemen
   send('BW', 'cert.ship', {number: lost});
   await correct('BW', 'certificate', {number: lost, ...goods(90)});
   send('BW', 'cert.lost', {number: lost});
+  await assertAgreement(lost);
   send('BW', 'cert.replace', {number: replacement, replaces: lost});
   const {corrections} = await assertAgreement(replacement);
   assert.deepEqual(corrections.map(({correction}) => correction), [`${lost}-C1`]);
@@ -209,6 +210,9 @@ test('none of them traces goods to a mine whose licence was never granted', asyn
   office.issue(number, 'EC', goods(10));
   send('BW', 'export.note', {number, sources: draws('note', {'BW-P-4': 10})});
   assert.equal((await assertAgreement(number)).shares.at(-1).name, 'mine');
+  send('BW', 'licence.revoke', {id: licence, cause: 'Wrong licence'});
+  await correct('BW', 'licence', {id: licence, revive: true});
+  assert.equal((await assertAgreement(number)).corrections[0].before_revoked, 1);
   await correct('BW', 'licence', {id: licence, cancel: true});
   assert.equal((await assertAgreement(number)).shares.at(-1).name, 'country');
 });

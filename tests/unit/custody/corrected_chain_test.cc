@@ -86,6 +86,17 @@ class CorrectedChainTest : public CustodyLedgerTest {
   }
 };
 
+TEST_F(CorrectedChainTest, ALossDoesNotHideAnAdmittedDateOfShipment) {
+  by("BW", test::with(test::production(world_, kNumber, "EC"), {{"zone", "BW-A"}}), test::ship(kNumber));
+  test::accept(world_, test::root("BW"), R"({"action":"area.close","zone":"BW-A","cause":"unrest"})");
+  world_.advance_days(3);
+  amend("BW", kNumber, {{"ship_date", "2007-03-03"}});
+  by("BW", test::lost(kNumber));
+  EXPECT_THAT(concerns_of(kNumber), ElementsAre("stop lost", "check shipped_in_closure", "note corrected"));
+  EXPECT_THAT(lines("custody_corrections?number=BW-0000001", {"before_ship_date", "after_ship_date"}),
+              ElementsAre("2007-03-01|2007-03-03"));
+}
+
 TEST_F(CorrectedChainTest, ALaterCorrectionDoesNotHideAnUndoneSeizure) {
   ship();
   by("EC", R"({"action":"cert.seize","number":"BW-0000001","cause":"COURT"})");

@@ -154,6 +154,12 @@ TEST_F(CorrectingMines, AClosureStillCoversItsDatesAfterTheAreaReopens) {
     refused("BW", event, Reason::ZONE_NOT_ALLOWED);
   EXPECT_TRUE(advice_on(link_to("BW-0000003", "P4")).contains("mined_in_closure"));
   by("BW", mined_on("P5", "2007-03-06"), mined_on("P6", "2007-03-01"), left_on("2007-03-06"));
+  EXPECT_EQ(advice_on(restate("P5", {{"mined_date", "2007-03-03"}})), "mined_in_closure;");
+  EXPECT_EQ(advice_on(restate("P5", {{"mined_date", "2007-03-01"}})), "");
+  EXPECT_TRUE(advice_on(amend(kNumber, {{"ship_date", "2007-03-03"}})).contains("shipped_in_closure"));
+  by("BW", with(kOtherMine, {{"id", "L9"}}));
+  EXPECT_EQ(advice_on(with(kRestatedLicence, {{"id", "L9"}})), "area_has_closure;");
+  EXPECT_EQ(advice_on(with(kRestatedLicence, {{"id", "L9"}, {"area", "BW-B"}})), "");
   by("BW", restate("P5", {{"mined_date", "2007-03-03"}}));
   by("BW", link_to("BW-0000003", "P5"));
   EXPECT_TRUE(advice_on(ship("BW-0000003")).contains("mined_in_closure"));
@@ -171,6 +177,7 @@ TEST_F(CorrectingMines, AnAdmittedShipmentUnderAMeasureLastsAndOpensNoTrade) {
                                  amend(kNumber, {{"ship_date", "2007-03-03"}, {"carats", "10001"}}),
                                  amend(kNumber, {{"ship_day", world.today()}})})
     refused("BW", event, Reason::EXPORTER_EMBARGOED);
+  EXPECT_TRUE(advice_on(amend(kNumber, {{"ship_date", "2007-03-03"}})).contains("shipped_under_measure"));
   by("BW", amend(kNumber, {{"ship_date", "2007-03-03"}}));
   accept(world, sanctions(), lift("M-BW"));
   refused("BW", amend(kNumber, {{"carats", "10001"}}), Reason::EXPORTER_EMBARGOED);
@@ -180,8 +187,23 @@ TEST_F(CorrectingMines, AnAdmittedShipmentUnderAMeasureLastsAndOpensNoTrade) {
     EXPECT_EQ(missing(), "second_key:BW importer:EC");
     world = admitted;
   }
-  by("BW", lost(kNumber), test::replace(world, "BW-0000003", kNumber, "EC"));
+  by("BW", lost(kNumber));
+  EXPECT_TRUE(advice_on(undo("loss")).contains("shipped_under_measure"));
+  by("BW", test::replace(world, "BW-0000003", kNumber, "EC"));
   EXPECT_TRUE(advice_on(lost("BW-0000003")).contains("shipped_under_measure"));
+}
+
+TEST_F(CorrectingMines, ABarredIssueDateIsAdmittedOnlyWithItsShipment) {
+  embargo("BW");
+  world.advance_days(6);
+  accept(world, sanctions(), lift("M-BW"));
+  by("BW", production(world, kNumber, "EC"));
+  const boost::json::object dates{{"issue_date", "2007-03-03"}, {"expiry_date", "2007-04-03"}};
+  refused("BW", amend(kNumber, dates), Reason::EXPORTER_EMBARGOED);
+  by("BW", ship(kNumber));
+  refused("BW", amend(kNumber, dates), Reason::EXPORTER_EMBARGOED);
+  by("BW", with(amend(kNumber, dates), {{"ship_date", "2007-03-04"}}));
+  EXPECT_TRUE(advice_on(lost(kNumber)).contains("shipped_under_measure"));
 }
 
 TEST_F(CorrectingMines, ACorrectionCanAdmitAClosedSourceButAddsNoCaratsFromIt) {

@@ -148,7 +148,8 @@ export const evidenceTexts = {
   evidence_later:
       'Later events are not in the file. Since that time, a certificate may have been corrected or contested, or ' +
       'its goods may have been re-exported.',
-  evidence_scope: 'The file proves what the authorities recorded. It cannot prove that their statements are true.',
+  evidence_scope: 'The file proves what the authorities recorded. It cannot prove that their statements are true. ' +
+      'It omits notes attached to certificates.',
   evidence_replay: 'This file comes from a ledger that is for practice only. The dates in its records are simulated.',
   trust_recovery:
       'After a major failure, the ledger was restored on {time}. These participants approved the restoration: ' +

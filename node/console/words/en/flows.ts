@@ -71,7 +71,8 @@ export const flowTexts = {
   stones_note_counted:
       'Stones appear in every record that they passed through, so only the remaining carats can be added up. Cut ' +
       'stones stay in stock until they are written off. Goods without a mine record may hold further stones. Void, ' +
-      'expired, returned and replaced certificates are not listed, unless they still hold carats from mine records.',
+      'expired, returned and replaced certificates are not listed, unless they still hold carats from mine records. ' +
+      'Nothing counts as remaining in transit, under seizure, or where only the exporter recorded the receipt.',
 
   origin_filter_declared:
       'This filter includes mixed goods that declare this origin, with their whole weight. Goods that declare no ' +

@@ -102,6 +102,18 @@ TEST(KeyTrailTest, FollowsKeysTransitivelyButNotThoseOfTheOwner) {
   EXPECT_EQ(trail.acts().back().signer, "office");
 }
 
+TEST(KeyTrailTest, NamesTheRemediesForAReplacementAndARevokedLicence) {
+  KeyTrail trail = trail_of_stolen_key();
+  trail.add(logged_by("stolen", test::lost(test::kNumber)));
+  trail.add(logged_by("stolen", R"({"action":"cert.replace","number":"BW-0000002","replaces":"BW-0000001"})"));
+  trail.add(logged_by("stolen", R"({"action":"licence.revoke","id":"L1","cause":"x"})"));
+  TheftFindings found{.scope = {.party = "BW"}, .acts = trail.acts()};
+  found.rules_version = 5;
+  EXPECT_THAT(remedy_for(found.acts.at(0), found).text, testing::HasSubstr("then replaced"));
+  EXPECT_THAT(remedy_for(found.acts.at(1), found).text, testing::HasSubstr("kimberlite lost BW-0000002"));
+  EXPECT_THAT(remedy_for(found.acts.at(2), found).text, testing::HasSubstr("L1 --cause theft --as BW --revive"));
+}
+
 TEST(KeyTrailTest, AFloodIsReportedAndHidesNoOtherKindOfEvent) {
   KeyTrail trail = trail_of_stolen_key();
   trail.add(logged_by("stolen", R"({"action":"ban.impose","origin":"IN","instrument":"forged"})"));
