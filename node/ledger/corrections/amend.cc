@@ -75,6 +75,23 @@ void carry_over_to_receipt(const v1::CertificateRecord& before, v1::CertificateR
     set_received_value(after, after.declared_value());
 }
 
+/// A replaced certificate cannot be corrected, so its goods may have left on any day that a correction of its dates
+/// could have covered.
+Result<void> check_day_outside_lost_validity(const Context& context, const v1::CertificateRecord& replacement,
+                                             std::int32_t day) {
+  TRY(require_past_day(context, day, "ship_day"));
+  TRY_ASSIGN(const v1::CertificateRecord lost, first_certificate_of(context, replacement));
+  Context then = context;
+  then.now = TimeMs{lost.issued_ms()};
+  const v1::Parameters& parameters = context.network.parameters();
+  const std::int32_t slack = parameters.issue_date_slack_days();
+  const std::int32_t late_days = std::max(slack, late_entry_days(then, day, lost.basis() == v1::BASIS_REEXPORT));
+  if (day >= today(then) - late_days && day <= today(then) + slack + parameters.validity_days()) return {};
+  return fail(Reason::BAD_DATES, "ship_day",
+              concat({"the lost certificate was entered on ", format_date(today(then)),
+                      ", so it cannot have been valid on ", format_date(day), ". Check the date."}));
+}
+
 }  // namespace
 
 bool CertificateChange::is_unchanged() const {
@@ -229,14 +246,18 @@ Result<void> CertificateChange::amend_issued_dates(const v1::CorrectCertificate&
                 "certificate again.");
   // The goods of a replacement left under the lost certificate, so its own validity does not concern them.
   if (!has_new_day && (!has_new_validity || !after_.replaces().empty())) return {};
-  TRY_ASSIGN(const ShipDays days, possible_ship_days(context_, after_));
+  TRY_ASSIGN(ShipDays days, possible_ship_days(context_, after_));
   const std::int32_t day = event.ship_day() != 0 ? event.ship_day() : day_of(TimeMs{after_.shipped_ms()});
+  if (!after_.replaces().empty() && (day < days.first || day > days.last)) {
+    TRY(check_day_outside_lost_validity(context_, after_, day));
+    change_.passes_deadline = true;
+    days = {day, day};
+  }
   TRY(local_day(context_, {day, true, "ship_day", true}, days.first));
   if (day > days.last)
     return fail(Reason::BAD_DATES, "ship_day",
-                concat({"the goods must have left by the expiry date",
-                        after_.replaces().empty() ? ", " : " of the lost certificate, ", format_date(days.last),
-                        ", but left on ", format_date(day), ". Check both dates."}));
+                concat({"the goods must have left by the expiry date, ", format_date(days.last), ", but left on ",
+                        format_date(day), ". Check both dates."}));
   after_.set_ship_day(event.ship_day());
   // Bans use this time, so it can move only forward.
   if (has_new_day) after_.set_shipped_ms(std::max(after_.shipped_ms(), std::min(day * kDayMs, context_.now.value)));

@@ -221,12 +221,17 @@ Result<void> CertificateChange::check_past_measures(const v1::CertificateRecord&
           "these goods could not be exported today, so a replacement cannot be extended. Keep its expiry date.");
   // These need not have passed the measures of the day on which they were entered.
   const bool is_from_past = is_recorded() || (after_.basis() == v1::BASIS_REEXPORT && !after_.late_cause().empty());
-  if (checks_all || after_.issue_day() != before_.issue_day())
-    TRY(is_from_past ? require_allowed_during(context_, after_.issue_day(), "issue_day", may_trade)
-                     : require_allowed_on_day(at_entry(), after_.issue_day(), "issue_day", may_trade));
-  if (is_recorded() || after_.shipped_ms() == 0 || (!checks_all && after_.ship_day() == before_.ship_day())) return {};
-  Result<void> allowed = require_allowed_during(context_, day_of_shipment(after_), "ship_day", may_trade);
-  // A correction that adds no trade may admit a barred date. The day must be over, or goods could still leave on it.
+  const bool moves_admission = after_.shipped_ms() != 0 && after_.ship_day() != before_.ship_day() &&
+                               left_against_restriction(context_, before_).value_or(true);
+  Result<void> allowed;
+  if (checks_all || moves_admission || after_.issue_day() != before_.issue_day())
+    allowed = is_from_past ? require_allowed_during(context_, after_.issue_day(), "issue_day", may_trade)
+                           : require_allowed_on_day(at_entry(), after_.issue_day(), "issue_day", may_trade);
+  if (is_recorded() || after_.shipped_ms() == 0) return allowed;
+  if (allowed && (checks_all || after_.ship_day() != before_.ship_day()))
+    allowed = require_allowed_during(context_, day_of_shipment(after_), "ship_day", may_trade);
+  // A correction that adds no trade may admit a barred shipment, and its issue date with it. The day must be over, or
+  // goods could still leave on it.
   if (allowed || checks_all || day_of_shipment(after_) >= today(context_)) return allowed;
   TRY_ASSIGN(const bool is_admission, left_against_restriction(context_, after_));
   return is_admission ? Result<void>() : allowed;

@@ -119,7 +119,11 @@ TEST_F(Amending, TheShipmentOfAReplacementCanBeRedatedAndCancelled) {
   world.advance_days(20);
   by("BW", lost(kNumber));
   by("BW", replace(world, second, kNumber, "EC"));
-  refused("BW", amend(second, {{"ship_date", "2007-03-20"}}), Reason::BAD_DATES);
+  refused("BW", amend(second, {{"ship_date", "2002-03-20"}}), Reason::BAD_DATES);
+  by("BW", amend(second, {{"ship_date", "2007-03-20"}}));
+  EXPECT_EQ(certificate(second).ship_day(), certificate().issue_day());
+  accept(world, root("BW"), signature(second));
+  EXPECT_EQ(certificate(second).ship_day(), certificate().issue_day() - 1);
   by("BW", amend(second, {{"ship_date", "2007-04-01"}}));
   EXPECT_EQ(certificate(second).bookings(0).period(), "2007Q2");
   by("BW", cancel_shipment(world, second));

@@ -203,6 +203,7 @@ TEST_F(CorrectingMines, ABarredIssueDateIsAdmittedOnlyWithItsShipment) {
   by("BW", ship(kNumber));
   refused("BW", amend(kNumber, dates), Reason::EXPORTER_EMBARGOED);
   by("BW", with(amend(kNumber, dates), {{"ship_date", "2007-03-04"}}));
+  refused("BW", amend(kNumber, {{"ship_day", world.today()}}), Reason::EXPORTER_EMBARGOED);
   EXPECT_TRUE(advice_on(lost(kNumber)).contains("shipped_under_measure"));
 }
 
