@@ -344,8 +344,7 @@ Result<v1::Event> EventSubmission::encrypt(v1::Event& event) {
                                                   .proof_files = proof_files_,
                                                   .will_send = !dry_run_ && save_.empty()},
                                                  event));
-  if (const auto content = open_event(encrypted.event); content && !encrypted.seed.empty())
-    values_->add_seed(encrypted_value_of(*content->kind, *content->message)->commitment(), encrypted.seed);
+  for (const auto& [commitment, seed] : encrypted.seeds()) values_->add_seed(commitment, seed);
   if (!encrypted.dropped_field.empty())
     warn("this network keeps prices confidential, and " + action_ +
          " cannot carry an encrypted one, so the event is signed without its dollars");

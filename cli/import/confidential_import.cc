@@ -182,7 +182,8 @@ Result<Result<Encrypted>> ConfidentialImport::encrypt(const std::string& party, 
   TRY_ASSIGN(auto encrypted, attempt(false));
   // A certificate's parties decide who can open a new value. Most receipts repeat the declared value, and need no
   // proof. The cache may also predate a certificate that another client has just issued.
-  const bool is_new = encrypted && !encrypted->seed.empty() && encrypted->seed != opened_seed;
+  const bool is_new =
+      encrypted && (!encrypted->first_seed.empty() || (!encrypted->seed.empty() && encrypted->seed != opened_seed));
   const bool is_missing = !encrypted && encrypted.error().reason == Reason::UNKNOWN_CERTIFICATE;
   // An amendment can encrypt the declared value's own seed for another importer.
   const bool amends = event_name(event) == "correct.certificate" || event.has_certificate_correct() ||
@@ -217,7 +218,7 @@ Result<Result<Encrypted>> ConfidentialImport::prepare(const Signer& signer, Time
     return fail(Reason::PROOF_INVALID, "node",
                 "the node denies that this network keeps prices confidential, which contradicts genesis.json, so the "
                 "price was not sent. Choose another node with --node.");
-  if (!result.seed.empty()) seeds_.add_seed(commitment_in(result.event), result.seed);
+  for (const auto& [commitment, seed] : result.seeds()) seeds_.add_seed(commitment, seed);
   return encrypted;
 }
 

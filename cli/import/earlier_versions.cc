@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/import/event_identity.h"
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/rows/write_off_lines.h"
@@ -50,7 +51,8 @@ class PlaintextForm {
     const std::unique_ptr<google::protobuf::Message> message(content->message->New());
     message->CopyFrom(*content->message);
     const auto open = [&](const v1::ConfidentialValue& value) { return open_value(value, chain_id_.view(), seed); };
-    if (seed.empty() || !reveal_prices(kind, *message, open)) return event;
+    if (auto* receipt = dynamic_cast<v1::CorrectReceipt*>(message.get())) receipt->clear_first_value();
+    if (seed.empty() || !reveal_prices(kind, *message, open)) return make_event(*message);
     message->GetReflection()->ClearField(message.get(), kind.encrypted_value_field);
     return make_event(*message);
   }

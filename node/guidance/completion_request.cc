@@ -470,11 +470,9 @@ class RequestCompleter {
     }
     entry["event"] = with_cleared_fields(event_to_json(encrypted->event), typed);
     if (!encrypted->dropped_field.empty()) entry["dropped"] = typed_path(kind, encrypted->dropped_field);
-    if (!encrypted->seed.empty()) {
-      entry["seed"] = to_hex(encrypted->seed);
-      TRY_ASSIGN(const EventContent result, open_event(encrypted->event));
-      seeds_.emplace(encrypted_value_of(kind, *result.message)->commitment(), encrypted->seed);
-    }
+    if (!encrypted->seed.empty()) entry["seed"] = to_hex(encrypted->seed);
+    if (!encrypted->first_seed.empty()) entry["first_seed"] = to_hex(encrypted->first_seed);
+    seeds_.merge(encrypted->seeds());
     return std::move(encrypted->event);
   }
 

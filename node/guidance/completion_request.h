@@ -117,7 +117,7 @@ struct CompletionContext {
 ///
 /// On a network with confidential values, "event" never has a plaintext price. An event that can have one also gets:
 /// - "plaintext": the completed event with its dollars;
-/// - "seed": in hex, if an encrypted value was added;
+/// - "seed": in hex, if an encrypted value was added, and "first_seed" for a receipt's "first_value";
 /// - "dropped": the field whose amount was removed, if the event cannot carry an encrypted value;
 /// - "refusal": if its value cannot be encrypted, even without a dry run.
 /// The response has "prices_seen_by" with `host_party` if the request gave a price to another participant's node.

@@ -10,6 +10,7 @@
 #include "kimberlite/v1/recording.pb.h"
 #include "node/guidance/corrections/defaults.h"
 #include "node/guidance/rules_view.h"
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/corrections/restatement.h"
 #include "node/ledger/lookups/amounts.h"
@@ -112,6 +113,30 @@ class ValueChooser {
       if (const auto opened = context_.open(declared()); opened && opened->cents == amounts.front())
         return ChosenValue{declared(), opened->seed};
     return seal(amounts, new_value_seed());
+  }
+
+  /// Returns the first delivery's new value, if the event keeps a receipt's totals and moves dollars.
+  [[nodiscard]] Result<ChosenValue> choose_first() const {
+    if (receipt_ == nullptr || !receipt_->keep_totals() || receipt_->supplement().empty() ||
+        certificate_.received_ms() == 0)
+      return ChosenValue();
+    v1::CertificateRecord revealed = certificate_;
+    reveal_prices(revealed, context_.open);
+    const v1::Delivery* delivery = ledger::find_delivery(revealed, receipt_->supplement());
+    if (receipt_->cancel() ? delivery == nullptr : !has_prices_) return ChosenValue();
+    const std::int64_t moved =
+        (receipt_->cancel() ? 0 : receipt_->value_cents()) - (delivery == nullptr ? 0 : delivery->value_cents());
+    if (moved == 0 && !receipt_->cancel()) return ChosenValue();
+    if (revealed.received_value_cents() == 0)
+      return fail(Reason::VIEWING_KEY, "keep_totals",
+                  "the receipt's values cannot be decrypted here, so their total cannot be kept. Use your own "
+                  "government's node or viewing key. If that key is lost, first state each delivery's value again.");
+    const std::int64_t cents = context_.open(certificate_.received_values(0)).value().cents - moved;
+    if (cents <= 0)
+      return fail(Reason::BAD_AMOUNT, "value_cents",
+                  "this value would leave nothing for the first delivery. Give the value of the later delivery only.");
+    TRY(ledger::require_value(cents));
+    return seal({cents}, new_value_seed());
   }
 
  private:
@@ -228,6 +253,15 @@ Result<std::string> dropped_price(const EncryptionContext& context, const v1::Ev
 
 }  // namespace
 
+std::map<std::string, std::string> Encrypted::seeds() const {
+  std::map<std::string, std::string> all;
+  if (const auto content = open_event(event); content && !seed.empty())
+    all.emplace(encrypted_value_of(*content->kind, *content->message)->commitment(), seed);
+  if (v1::CorrectReceipt receipt; !first_seed.empty() && event.other().UnpackTo(&receipt))
+    all.emplace(receipt.first_value().commitment(), first_seed);
+  return all;
+}
+
 bool has_confidential_values(const StateReader& state) {
   const auto network = ledger::Transaction(state).find<v1::NetworkRecord>();
   return network && ledger::has_confidential_values(*network);
@@ -239,7 +273,10 @@ Result<Encrypted> encrypt_prices(const EncryptionContext& context, const v1::Eve
   if (kind.price_fields.empty() || !has_confidential_values(context.state)) return Encrypted{event};
   const std::string plaintext = find_plaintext_price(kind, *content.message);
   const bool is_encrypted = encrypted_value_of(kind, *content.message) != nullptr;
-  if (plaintext.empty() && (is_encrypted || kind.encrypted_value_field == nullptr)) return Encrypted{event};
+  const auto* receipt = dynamic_cast<const v1::CorrectReceipt*>(&*content.message);
+  const bool has_first_value = receipt != nullptr && receipt->has_first_value();
+  if (plaintext.empty() && (is_encrypted || has_first_value || kind.encrypted_value_field == nullptr))
+    return Encrypted{event};
   if (is_encrypted)
     return fail(Reason::VALUE_NOT_ENCRYPTED, plaintext,
                 "the event has both a plaintext value and an encrypted value. Give only one of them.");
@@ -264,7 +301,9 @@ Result<Encrypted> encrypt_prices(const EncryptionContext& context, const v1::Eve
   if (chosen.without_supplements) dynamic_cast<v1::CorrectReceipt&>(*message).set_without_supplements(true);
   if (chosen.value)
     message->GetReflection()->MutableMessage(message.get(), kind.encrypted_value_field)->CopyFrom(*chosen.value);
-  return Encrypted{make_event(*message), std::move(chosen.seed)};
+  TRY_ASSIGN(ChosenValue first, chooser.choose_first());
+  if (first.value) *dynamic_cast<v1::CorrectReceipt&>(*message).mutable_first_value() = *first.value;
+  return Encrypted{make_event(*message), std::move(chosen.seed), "", std::move(first.seed)};
 }
 
 }  // namespace kimberlite::guidance

@@ -8,6 +8,7 @@
 // opener are.
 #pragma once
 
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -28,6 +29,10 @@ struct Encrypted {
   /// The path of a price that was removed because the event cannot carry an encrypted one, or "". Tell the user. A
   /// price that only repeats the declared value is removed without notice.
   std::string dropped_field = {};
+  std::string first_seed = {};  ///< The seed of the `first_value` of a `correct.receipt`, or empty.
+
+  /// Returns the seeds that are not empty, by the commitments of their values.
+  [[nodiscard]] std::map<std::string, std::string> seeds() const;
 };
 
 /// The inputs of encrypt_prices().

@@ -51,7 +51,7 @@ std::vector<EventKind> find_event_kinds() {
       if (field.price() || (entry != nullptr && price_field_of(*entry) != nullptr))
         kind.price_fields.push_back(type.field(index));
       if (field.confidential_only()) kind.confidential_only_fields.push_back(type.field(index));
-      if (entry == v1::ConfidentialValue::descriptor()) kind.encrypted_value_field = type.field(index);
+      if (type.field(index)->name() == "encrypted_value") kind.encrypted_value_field = type.field(index);
     }
     kinds.push_back(std::move(kind));
   };

@@ -218,7 +218,7 @@ test('every reason code has an advice text', () => {
 function formFields() {
   const fields = (scope, message) =>
       messages[message]
-          .filter(({json}) => json !== 'encrypted_value')
+          .filter((field) => field.message !== 'ConfidentialValue')
           .flatMap(
               ({json, message: nested, form}) => [
                   [`${scope.replace('.', '_')}_${json}`, `${scope.split('.')[0]}_${json}`, json],

@@ -99,6 +99,7 @@ void add_to_section(std::uint64_t line, const ReviewedEvent& event, ReviewSectio
     const std::string name(key);
     ReviewCell cell{reviewed_text(value), event.marks.contains(name) ? event.marks.at(name) : std::string_view()};
     if (name == kEncryptedValueField) cell.text = "the US dollars, which go on the ledger only in encrypted form";
+    if (name == "first_value") cell.text = "the rest of the receipt's US dollars, in encrypted form";
     if (value.is_null() && cell.mark == kFilledMark) cell.text = "(not known yet)";
     if (cell.mark == kTodayMark) cell.text = event.today;
     if (cell.text == kEmptyCellText) cell.text = "\"" + cell.text + "\" (as text)";

@@ -12,6 +12,7 @@
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
+#include "proto/text/typed_value.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -28,7 +29,7 @@ void mark_sources(const registers::ImportLine& line, ReviewedEvent& event) {
   for (const auto& [key, value] : event.fields) {
     const std::string name(key);
     const auto* field = field_named(*row.kind->type, name);
-    if (field == nullptr || field == row.kind->encrypted_value_field || value.is_null()) continue;
+    if (field == nullptr || !is_typed_by_users(*field) || value.is_null()) continue;
     const bool is_changed = !stated.contains(name) || stated.at(name) != value;
     const bool is_empty = guidance::is_empty(*row.message, *field);
     // The import writes ids and keys into the row's event before it starts.

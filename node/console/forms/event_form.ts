@@ -5,7 +5,7 @@ import {isDrastic} from '../api/irreversible';
 import {Ledger, Refusal} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {Attachment, AttachmentSource, distinctAttachments} from '../documents/attachments';
-import {carriesValue, kindOf, valueField} from '../proof/prices';
+import {carriesValue, kindOf} from '../proof/prices';
 import {EventKind, Field, Fields, Json, Schema} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {FieldError, formCard} from '../ui/fields';
@@ -75,7 +75,7 @@ function typedFields(ledger: Ledger, schema: Schema, kind: EventKind, message = 
   const dropsPrices = isConfidential(ledger) && !carriesValue(schema, kind);
   return (schema.messages[message] ?? [])
       .filter(
-          (field) => isAccepted(ledger, field) && field.form !== 'event' && field.json !== valueField &&
+          (field) => isAccepted(ledger, field) && field.form !== 'event' && field.message !== 'ConfidentialValue' &&
               !(field.price && dropsPrices));
 }
 

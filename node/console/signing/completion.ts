@@ -80,16 +80,18 @@ export interface Completed {
   onLedger: boolean;
   correction?: Correction|undefined;  ///< set by a dry run: the event's correction as it would be afterwards
   encrypted?: {value: Fields, seed: string, withoutSupplements: boolean}|
-      undefined;                      ///< not checked yet; see encryption.ts
-  allocation?: Allocation|undefined;  ///< set if the node chose the sources, or tried to
-  plan?: RowPlan|undefined;           ///< set for a row of a register
-  record?: Completed|undefined;       ///< the event that must record the row's printed certificate first
+      undefined;                                    ///< not checked yet; see encryption.ts
+  first?: {value: Fields, seed: string}|undefined;  ///< the same for a receipt's first delivery
+  allocation?: Allocation|undefined;                ///< set if the node chose the sources, or tried to
+  plan?: RowPlan|undefined;                         ///< set for a row of a register
+  record?: Completed|undefined;                     ///< the event that must record the row's printed certificate first
 }
 /// One event in the node's JSON response.
 interface CompletedJson extends Partial<Assessment> {
   event?: Fields;
   plaintext?: Fields;
   seed?: string;
+  first_seed?: string;
   dropped?: string;
   filled?: string[];
   doubts?: WarningJson[];
@@ -166,6 +168,7 @@ function completedFrom(sent: Fields, response: CompletedJson, row?: RowDetails):
     refusal,
     onLedger: response.on_ledger ?? false,
     encrypted: value && seed ? {value, seed, withoutSupplements: event['without_supplements'] === true} : undefined,
+    first: response.first_seed ? {value: event['first_value'] as Fields, seed: response.first_seed} : undefined,
     correction: response.correction,
     allocation: response.allocation,
     plan: response.plan,

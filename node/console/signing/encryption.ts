@@ -29,12 +29,17 @@ export class EncryptionCheck {
 
   /// Returns the event to sign, which is the completed event itself on a network with plaintext values. Throws Refusal
   /// if the price could not be encrypted, or if the encrypted value fails a check.
-  async eventToSign({typed, event, refusal, encrypted}: Completed): Promise<Fields> {
+  async eventToSign({typed, event, refusal, encrypted, first}: Completed): Promise<Fields> {
     if (!isConfidential(this.ledger)) return event;
     if (refusal) throw refusalFrom(refusal);
     const schema = await this.ledger.schema();
     const bare = withoutPrices(schema, event);
     if (!carriesValue(schema, kindOf(schema, event))) return bare;
+    if (first) {
+      await this.checkTotal(event, first, encrypted ? hundredths(String(event['usd'])) : 0n);
+      await this.checkSerials(schema, event, typed, first.value);
+      bare['first_value'] = first.value;
+    }
     // A correction without a value keeps the one that is on the ledger, and its review shows no change of the price.
     if (!encrypted && String(event['action']).startsWith('correct.')) return bare;
     // So does the confirmation of a receipt that the exporter recorded.
@@ -43,19 +48,28 @@ export class EncryptionCheck {
       return bare;
     const opened = encrypted && openValue(encrypted.value, this.ledger.status.chain_id, encrypted.seed);
     const isReduced = encrypted?.withoutSupplements && !event['without_supplements'];
-    if (opened && isReduced) opened.cents += await this.supplementCents(event);
+    if (opened && isReduced) opened.cents += await this.receivedCents(event, (at) => at > 0);
     if (!opened || !hasAmounts(event, opened, false) || !hasAmounts(typed, opened, true))
       throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('encryption_differs'));
     await this.checkSerials(schema, event, typed, encrypted.value);
     return {...bare, [valueField]: encrypted.value, ...isReduced ? {without_supplements: true} : {}};
   }
 
-  /// Returns the value of a receipt's later deliveries. Throws Refusal unless all of them open.
-  private async supplementCents(event: Fields): Promise<bigint> {
+  /// Throws Refusal unless the first delivery and the event's own are together worth as much as before.
+  private async checkTotal(event: Fields, first: {value: Fields, seed: string}, laterCents: bigint): Promise<void> {
+    const before = await this.receivedCents(event, (at, id) => at === 0 || id === event['supplement']);
+    if (openValue(first.value, this.ledger.status.chain_id, first.seed)?.cents !== before - laterCents)
+      throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('encryption_differs'));
+  }
+
+  /// Returns the value of the selected deliveries of a receipt. Throws Refusal unless all of those open.
+  private async receivedCents(event: Fields, selects: (at: number, id?: Json) => boolean): Promise<bigint> {
     const [certificate, seeds] =
         await Promise.all([this.certificateOf(event), fetchSeeds(this.ledger, String(event['number']))]);
     let cents = 0n;
-    for (const value of ((certificate?.['received_values'] ?? []) as Fields[]).slice(1)) {
+    const {received_values: values = [], deliveries = []} = (certificate ?? {}) as Record<string, Fields[]>;
+    for (const [at, value] of values.entries()) {
+      if (!selects(at, deliveries[at + deliveries.length - values.length]?.['id'])) continue;
       const opened = openWith(seeds, this.ledger.status.chain_id, value);
       if (!opened) throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('encryption_differs'));
       cents += opened.cents;

@@ -26,7 +26,7 @@ namespace {
 
 /// The fields of a proposal that state nothing about its result, apart from the reasons.
 constexpr auto kFieldsWithoutResult = std::to_array<std::string_view>(
-    {"number", "id", "body", "exporter", "revision", "with_receipt", "keep_totals", "encrypted_value"});
+    {"number", "id", "body", "exporter", "revision", "with_receipt", "keep_totals", "encrypted_value", "first_value"});
 
 template <typename Record>
 std::optional<Record> find_unless_hidden(const StateReader& state, const std::string& id) {

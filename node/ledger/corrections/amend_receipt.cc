@@ -57,6 +57,27 @@ Result<void> replace_in_totals(const Context& context, v1::CertificateRecord& ce
   return {};
 }
 
+/// Gives the first delivery its new confidential value, if the event moves dollars to or from a later one.
+Result<void> move_first_value(const Context& context, const v1::CertificateRecord& before, v1::CertificateRecord& after,
+                              const v1::CorrectReceipt& event) {
+  if (!event.keep_totals() || std::ranges::equal(before.received_values(), after.received_values(), is_same_value)) {
+    if (!event.has_first_value()) return {};
+    return fail(Reason::CORRECTION_NOT_ALLOWED, "first_value",
+                "this correction moves no dollars to or from the first delivery. Omit this field.");
+  }
+  if (!event.has_first_value())
+    return fail(Reason::VALUE_NOT_ENCRYPTED, "first_value",
+                "to keep the total value, the event needs the new value of the first delivery. Encrypt it with the "
+                "kimberlite command, or with /v1/complete of your own node.");
+  TRY(check_received_value(context, after, event.first_value()));
+  // A repeated commitment would keep its booking, although that belongs to other goods.
+  if (std::ranges::count(before.received_values(), event.first_value().commitment(),
+                         &v1::ConfidentialValue::commitment) > 0)
+    return fail(Reason::BAD_AMOUNT, "first_value.commitment",
+                "the receipt already has this encrypted value. Encrypt the value again.");
+  return replace_received_value(after, 0, event.first_value());
+}
+
 }  // namespace
 
 Result<void> CertificateChange::correct_as_receiver(std::int64_t entered_ms) {
@@ -144,7 +165,10 @@ Result<void> CertificateChange::amend_supplement(const v1::CorrectReceipt& event
 
 Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
   TRY(require_state(context_, after_));
-  if (!event.supplement().empty() || event.cancel() || event.keep_totals()) return amend_supplement(event);
+  if (!event.supplement().empty() || event.cancel() || event.keep_totals() || event.has_first_value()) {
+    TRY(amend_supplement(event));
+    return move_first_value(context_, before_, after_, event);
+  }
   TRY(correct_as_receiver(after_.received_ms()));
   TRY(require_valid_figures(context_, {event.weight_centicarats(), event.value_cents(), event.parcels()}));
   after_.set_received_centicarats(event.weight_centicarats());

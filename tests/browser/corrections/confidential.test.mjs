@@ -62,8 +62,10 @@ test('an importer without a node signs and corrects through the local console', 
   await local.openForm(number, 'split:PART-7');
   const part = {weight_centicarats: '50', value_cents: '500', parcels: '1'};
   await browser.choose('receipt_day', new Date().toJSON().slice(0, 10));
-  assert.match(await local.review(part), /The first delivery keeps its confidential value/);
+  assert.doesNotMatch(await local.review(part), /8,700/);
   assert.match(await local.sign(), /additional delivery PART-7\s+\S+\s+50\.00/);
+  await local.openForm(number, 'receipt');
+  assert.deepEqual(await local.valuesOf('value_cents'), ['8200.00']);
 });
 
 test('at a node that cannot read the price, a weight is corrected without it', async () => {

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "proto/base/civil_time.h"
+#include "proto/messages/event.h"
 #include "tests/unit/rules_5/correcting.h"
 
 namespace kimberlite::ledger {
@@ -107,6 +108,24 @@ TEST_F(Supplementing, GoodsThatAnOfficeMovesIntoATradersReceiptStay) {
   by("AE", change("S1", {{"cancel", true}, {"keep_totals", true}}));
   EXPECT_FALSE(world.submit(trader("AE"), acknowledge(kNumber, kWeight / 3)).accepted());
   EXPECT_EQ(certificate().received_centicarats(), kWeight / 2 + 100);
+}
+
+TEST_F(Supplementing, ConfidentialDollarsMoveOnlyWithANewValueForTheFirstDelivery) {
+  world = world_under(5, make_confidential);
+  receive_half();
+  by("EC", delivery("S1"));
+  world.encrypts_prices = false;
+  auto merge = correction_of<v1::CorrectReceipt>(world, kNumber);
+  merge.set_supplement("S1");
+  merge.set_cancel(true);
+  merge.set_keep_totals(true);
+  refused("EC", make_event(merge), Reason::VALUE_NOT_ENCRYPTED);
+  *merge.mutable_first_value() = certificate().received_values(1);
+  refused("EC", make_event(merge), Reason::BAD_AMOUNT);
+  merge.mutable_first_value()->clear_exporter_box();
+  refused("EC", make_event(merge), Reason::VIEWING_KEY);
+  merge.set_keep_totals(false);
+  refused("EC", make_event(merge), Reason::CORRECTION_NOT_ALLOWED);
 }
 
 TEST_F(Supplementing, ASplitMakesNoOldCaratsYoung) {

@@ -228,6 +228,13 @@ class RandomCorrections {
     const boost::json::object figures{{"weight_centicarats", weight}, {"value_cents", price_of(weight)}};
     const std::string day = format_date(plain_.world.today() - static_cast<int>(pick(200)));
     const auto position = static_cast<int>(pick(static_cast<std::size_t>(one.deliveries_size()) + 1));
+    const bool keeps_totals = pick(3) == 0;
+    if (position == one.deliveries_size() && keeps_totals) {
+      boost::json::object part = figures;
+      part.insert({{"keep_totals", true}, {"parcels", 1}, {"receipt_date", day}});
+      submit(one.importer(), amend_supplement(plain_.world, one.number(), absl::StrCat("P-", weight), part), "split");
+      return;
+    }
     if (position == one.deliveries_size()) {
       submit(one.importer(),
              with(with(supplement(one.number(), weight), figures),
@@ -239,8 +246,9 @@ class RandomCorrections {
                                                      boost::json::object{{"cancel", true}}};
     const std::uint32_t choice = pick(changes.size());
     submit(one.importer(),
-           amend_supplement(plain_.world, one.number(), one.deliveries(position).id(), changes.at(choice)),
-           absl::StrCat("supplement ", choice));
+           with(amend_supplement(plain_.world, one.number(), one.deliveries(position).id(), changes.at(choice)),
+                {{"keep_totals", keeps_totals}}),
+           keeps_totals ? "move" : absl::StrCat("supplement ", choice));
   }
 
   std::mt19937 random_;
@@ -259,10 +267,26 @@ TEST(CorrectedTotals, AreProvableAndNeverChangeInRandomHistories) {
     SCOPED_TRACE(seed);
     RandomCorrections(seed, seed % 2 == 0, applied).play();
   }
-  for (const char* name :
-       {"correct.undo", "correct.cancel", "correct.certificate", "correct.receipt", "redirect", "revive", "ship again",
-        "ship_date", "receipt_date", "cert.correct", "cert.amend_record", "cert.replace", "receipt.withdraw",
-        "receipt.supplement", "late supplement", "supplement 0", "supplement 1", "supplement 2"})
+  for (const char* name : {"correct.undo",
+                           "correct.cancel",
+                           "correct.certificate",
+                           "correct.receipt",
+                           "redirect",
+                           "revive",
+                           "ship again",
+                           "ship_date",
+                           "receipt_date",
+                           "cert.correct",
+                           "cert.amend_record",
+                           "cert.replace",
+                           "receipt.withdraw",
+                           "receipt.supplement",
+                           "late supplement",
+                           "supplement 0",
+                           "supplement 1",
+                           "supplement 2",
+                           "split",
+                           "move"})
     EXPECT_GE(applied[name], 5) << name;
 }
 
@@ -334,7 +358,6 @@ TEST(CorrectedTotals, AReexportedReceiptCanBeSplitIntoItsDeliveries) {
             world, kNumber, "LATER",
             {{"keep_totals", true}, {"carats", "15"}, {"usd", "2"}, {"parcels", 1}, {"receipt_date", "2007-04-02"}}));
     accept_signed(world, "EC", amend_supplement(world, kNumber, "LATER", {{"keep_totals", true}, {"carats", "20"}}));
-    if (is_confidential) accept_signed(world, "EC", amend_receipt(world, kNumber, {{"usd", "3"}}));
     EXPECT_THAT(imports_of_first_half(played, is_confidential), testing::ElementsAre("1 1000 100", "0 2000 200"));
   }
 }
