@@ -92,7 +92,7 @@ std::vector<std::string> fetch_record_notes(const Context& context, const Client
   const std::string attached_key = ledger::key_of<v1::NotesRecord>(certificate.number());
   const auto attached =
       call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(attached_key); });
-  if (attached && !attached->value().empty())
+  if (attached && attached->has_value())
     notes.push_back("notes are attached, which the verdict ignores; read them with `kimberlite show " + attached_key +
                     "`");
   return notes;

@@ -82,6 +82,7 @@ std::string correction_title(const std::string& kind, v1::StepKind step) {
   if (kind == "cancel") return "Cancel it";
   if (kind == "cancel_supplement") return "Cancel the supplement";
   if (kind == "split") return "Split a later delivery off the receipt";
+  if (kind == "merge") return "Merge the supplement into the first delivery";
   if (kind == "revive") return "Restore it";
   if (kind == "redirect") return "Change the destination";
   return kind == "trader" ? "Change the importing trader" : "Change the " + kind;
@@ -99,9 +100,8 @@ void print_offer(std::ostream& out, const std::string& party, const guidance::Co
   if (offer.step) absl::StrAppend(&command, " --step ", ledger::step_label(offer.step->kind));
   if (const std::string id = text_at(offer.values, "supplement"); !id.empty()) {
     absl::StrAppend(&command, " --supplement ", id);
-    if (offer.values.contains("keep_totals"))
-      command += " --keep-totals";
-    else
+    if (offer.values.contains("keep_totals")) command += " --keep-totals";
+    if (offer.kind != "split")
       absl::StrAppend(&text, " It is the delivery of ", text_at(offer.values, "carats"), " ct on ",
                       text_at(offer.values, "receipt_date"), ".");
   }

@@ -36,7 +36,7 @@ function deliveryText({carats: weight, receipt_date: date}: Fields): string {
 /// Says what an offer does, and whose signatures it needs.
 export function offerText(subject: Subject, {kind, values, fields, step, state, needs, changes = []}: Offer): Child {
   const sentences = [
-    kind.endsWith('supplement') ? deliveryText(values) : '',
+    values['supplement'] && kind !== 'split' ? deliveryText(values) : '',
     kind === 'undo' && step ? stepText(subject, step) : textFor(subject, 'fix', kind),
     fields.includes('importer') ? translate('fix_redirect') : '',
     state && state !== subject.certificate?.['state'] ?

@@ -187,18 +187,21 @@ class OfferFinder {
   void consider_receipt(const v1::CertificateRecord& certificate) {
     std::vector<std::string> fields{"carats", "usd", "parcels", "receipt_date"};
     if (!consider({"receipt", kReceiptEvent, {}, fields}, other_parcel_count(certificate.received_parcels()))) return;
-    // A dry run cannot encrypt the new delivery's value, but a split needs the same signatures.
+    // A dry run cannot encrypt the deliveries' new values, but a split or a merger needs the same signatures.
+    v1::CorrectionRecord forecast = found_.offers.back().forecast;
+    *forecast.mutable_after() = forecast.before();
     const std::string new_id = "PART-" + std::to_string(certificate.corrections() + 1);
-    add({"split",
-         kReceiptEvent,
-         {{"supplement", new_id}, {"keep_totals", true}},
-         fields,
-         found_.offers.back().forecast});
+    add({"split", kReceiptEvent, {{"supplement", new_id}, {"keep_totals", true}}, fields, forecast});
     fields.emplace_back("keep_totals");
     for (const v1::Delivery& delivery : certificate.deliveries()) {
       consider({"supplement", kReceiptEvent, {{"supplement", delivery.id()}}, fields},
                other_parcel_count(delivery.parcels()));
       consider({"cancel_supplement", kReceiptEvent, {{"supplement", delivery.id()}, {"cancel", true}}});
+      add({"merge",
+           kReceiptEvent,
+           {{"supplement", delivery.id()}, {"cancel", true}, {"keep_totals", true}},
+           {},
+           forecast});
     }
   }
 

@@ -29,7 +29,7 @@ struct Proposer {
 std::optional<Proposer> proposer_of(const ledger::Context& rules, std::string_view event, const std::string& record);
 
 struct CorrectionOffer {
-  /// "undo", "details", "cancel", "receipt", "split", "supplement", "cancel_supplement", "trader" or "revive"
+  /// "undo", "details", "cancel", "receipt", "split", "merge", "supplement", "cancel_supplement", "trader" or "revive"
   std::string kind;
   std::string event;                     ///< such as "correct.undo"
   boost::json::object values = {};       ///< The event's fields with their present values, without a cause.

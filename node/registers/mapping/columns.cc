@@ -30,7 +30,7 @@ std::set<std::string> later_keys_in(const Table& table, std::uint32_t rules_vers
     if (column < row.cells.size()) events.insert(event_kind_named(trimmed(row.cells[column])));
   std::set<std::string> keys;
   for (const EventKind* event : events) {
-    if (event == nullptr || event->name.starts_with("correct.")) continue;
+    if (event == nullptr) continue;
     for (int index = 0; index < event->type->field_count(); ++index)
       if (const auto& field = *event->type->field(index);
           is_later_field(*event, field) && can_be_column(field, rules_version))

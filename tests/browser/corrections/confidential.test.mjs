@@ -66,6 +66,11 @@ test('an importer without a node signs and corrects through the local console', 
   assert.match(await local.sign(), /additional delivery PART-7\s+\S+\s+50\.00/);
   await local.openForm(number, 'receipt');
   assert.deepEqual(await local.valuesOf('value_cents'), ['8200.00']);
+  await local.openForm(number, 'merge:PART-7');
+  await local.review({});
+  assert.match(await local.sign(), /additional delivery PART-7\s+50\.00/);
+  await local.openForm(number, 'receipt');
+  assert.deepEqual(await local.valuesOf('weight_centicarats', 'value_cents'), ['800.00', '8200.00']);
 });
 
 test('at a node that cannot read the price, a weight is corrected without it', async () => {

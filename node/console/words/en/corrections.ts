@@ -75,6 +75,8 @@ export const correctionTexts = {
   fix_supplement: 'Enter the figures of this delivery only.',
   do_fix_cancel_supplement: 'Remove an additional delivery',
   fix_cancel_supplement: 'Use this if it should never have been entered.',
+  do_fix_merge: 'Merge into the first delivery',
+  fix_merge: 'Use this if these goods arrived with the first delivery.',
   do_fix_split: 'Split off a later delivery',
   fix_split: 'Use this if part of the confirmed goods arrived on a later day. Enter the figures of that part.',
   field_keep_totals: 'Move the difference to or from the first delivery?',
