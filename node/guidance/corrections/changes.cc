@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "kimberlite/v1/stock.pb.h"
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/origin_set.h"
@@ -30,6 +31,7 @@ constexpr auto kChangeLabels = std::to_array<std::pair<std::string_view, std::st
     {"received_usd", "received value in US$"},
     {"hs_carats", "carats under HS"},
     {"hs_usd", "US$ under HS"},
+    {"first_delivery_carats", "carats of the first delivery"},
     {"delivery_carats", "carats of supplement"},
     {"delivery_usd", "US$ of supplement"},
     {"delivery_parcels", "parcels of supplement"},
@@ -136,6 +138,9 @@ void add_changed_deliveries(const v1::CertificateRecord& before, const v1::Certi
   std::map<std::string, std::pair<boost::json::object, boost::json::object>> versions;
   for (const v1::Delivery& delivery : before.deliveries()) versions[delivery.id()].first = message_to_json(delivery);
   for (const v1::Delivery& delivery : after.deliveries()) versions[delivery.id()].second = message_to_json(delivery);
+  if (!versions.empty())
+    list.add_amount("first_delivery_carats", ledger::first_delivery(before).weight_centicarats(),
+                    ledger::first_delivery(after).weight_centicarats());
   for (const auto& [id, both] : versions)
     for (const auto& [field, name] :
          {std::pair("delivery_carats", "carats"), std::pair("delivery_usd", "usd"),

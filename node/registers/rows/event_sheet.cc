@@ -65,6 +65,7 @@ class EventSheetReader {
 
   /// Returns false if an empty cell says nothing, because its column exists for the sake of other events.
   [[nodiscard]] bool is_left_empty(const EventKind& event, std::size_t column) const {
+    if (event.name.starts_with("correct.")) return false;  // A correction states only what changes.
     return used_columns_.contains({event.name, column}) ||
            (keys_[column] == "carats" && std::ranges::count(used_columns_ | std::views::values, column) == 0);
   }

@@ -67,7 +67,7 @@ test('an importer without a node signs and corrects through the local console', 
   await local.openForm(number, 'receipt');
   assert.deepEqual(await local.valuesOf('value_cents'), ['8200.00']);
   await local.openForm(number, 'merge:PART-7');
-  await local.review({});
+  assert.match(await local.review({}), /first delivery\s+750\.00\sct\s+800\.00/);
   assert.match(await local.sign(), /additional delivery PART-7\s+50\.00/);
   await local.openForm(number, 'receipt');
   assert.deepEqual(await local.valuesOf('weight_centicarats', 'value_cents'), ['800.00', '8200.00']);

@@ -44,7 +44,7 @@ class StockSheets : public ::testing::Test {
 
 TEST_F(StockSheets, TheColumnsOfACorrectionAreReadOnlyBesideOne) {
   const std::string header = "event,actor,number,supplement,keep_totals,cause";
-  const std::string merger = header + ",cancel\ncorrect.receipt,BW,AO-0000001,D2,true,one delivery,true\n";
+  const std::string merger = header + ",cancel,carats\ncorrect.receipt,BW,AO-0000001,D2,true,one delivery,true,\n";
   EXPECT_THAT(column(merger, "supplement"), ElementsAre("D2"));
   for (const char* flag : {"keep_totals", "cancel"}) EXPECT_THAT(column(merger, flag), ElementsAre("true"));
   EXPECT_THAT(column(header + "\ncert.void,BW,BW-0000001,D2,true,spoiled\n", "cause"), ElementsAre("spoiled"));

@@ -84,6 +84,7 @@ export const correctionTexts = {
   changed_delivery_parcels: 'Parcels of the additional delivery {id}',
   correct_delivery: '{weight}, received on {date}.',
   field_supplement: 'ID of the additional delivery',
+  changed_first_delivery_carats: 'Weight of the first delivery',
   changed_delivery_carats: 'Weight of the additional delivery {id}',
   changed_delivery_date: 'Date of the additional delivery {id}',
   fix_trader: 'Name the company that really receives the goods.',
