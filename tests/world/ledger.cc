@@ -21,6 +21,7 @@
 #include "tests/world/confidential.h"
 #include "tests/world/evidence.h"
 #include "tests/world/genesis.h"
+#include "tests/world/recorded_verdicts.h"
 
 namespace kimberlite::test {
 namespace {
@@ -196,6 +197,7 @@ Outcome World::submit_until(const Signer& signer, const std::vector<v1::Event>& 
   envelope->set_chain_id(std::string(world_chain_id().view()));
   std::string bytes = envelope->SerializeAsString();
   const auto opened = std::make_shared<OpenedEnvelope>(std::move(bytes), id, signer.public_key(), std::move(envelope));
+  record_verdict_if_requested(state_, {block_time_, epoch_}, *opened);
   auto outcome = ledger::apply_envelope(state_, {block_time_, epoch_}, *opened);
   if (!outcome) return {std::move(outcome.error())};
   state_.apply(outcome->changes);

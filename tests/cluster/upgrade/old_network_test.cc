@@ -5,8 +5,12 @@
 #include <gtest/gtest.h>
 #include <signal.h>
 
+#include <array>
 #include <boost/json.hpp>
+#include <cstdint>
+#include <filesystem>
 #include <memory>
+#include <span>
 #include <string>
 
 #include "cli/home/access_key.h"
@@ -152,52 +156,143 @@ TEST(OldNetwork, ABackupOfARecoveredLogSeedsANode) {
   EXPECT_EQ(audited.at("state_root").as_string(), kStoredStateRoot);
 }
 
-// Release 0.4.0 wrote rules-4.tgz. It has confidential values, a recorded certificate, a document, office records, and
-// a backup of BW's node in backup/. The roots below are those that the release printed.
-constexpr const char* kConfidentialNetwork = KIMBERLITE_SOURCE_DIR "/tests/data/networks/rules-4.tgz";
-constexpr const char* kConfidentialLogRoot = "6b347f4ddf1f5681689021cdcb29317c3eafed38c4a0c022d56adf77382fbc84";
-constexpr const char* kConfidentialStateRoot = "9fb20959c53b986377067325fa57e2f6d37c4db2a29b491a0e19581957e8f195";
-constexpr std::uint64_t kConfidentialHeight = 18;
+/// The end of an archive's log, as the release that wrote it printed it.
+struct StoredTip {
+  std::uint64_t height;
+  const char* log_root;
+  const char* state_root;
+};
 
-/// Expects everything that BW's node had in the archive, except for the file of the document.
-void expect_confidential_contents(DaemonNetwork& network) {
+/// An HTTP path, and a text that its response contains.
+struct StoredText {
+  const char* path;
+  const char* text;
+};
+
+/// Starts only BW's node, audits its log, and reads the texts as BW's office.
+void expect_stored_contents(DaemonNetwork& network, const StoredTip& tip, std::span<const StoredText> texts) {
   network.start("BW");  // without a quorum, no block is added
-  ASSERT_TRUE(network.wait_equal(kConfidentialHeight, kWaitTimeoutMs)) << network.describe();
+  ASSERT_TRUE(network.wait_equal(tip.height, kWaitTimeoutMs)) << network.describe();
   const auto audited = boost::json::parse(run_cli_checked(network, {"--json", "audit"}).output);
-  EXPECT_EQ(audited.at("log_root").as_string(), kConfidentialLogRoot);
-  EXPECT_EQ(audited.at("state_root").as_string(), kConfidentialStateRoot);
+  EXPECT_EQ(audited.at("log_root").as_string(), tip.log_root);
+  EXPECT_EQ(audited.at("state_root").as_string(), tip.state_root);
   const auto office = std::make_shared<const cli::AccessKey>("BW", network.folder() / "keys/BW/body-BW-AUTHORITY.key",
                                                              network.genesis().chain_id);
   cli::HttpGet http(network.address("BW").http, kHttpMs, office);
-  for (const auto& [path, text] :
-       {std::pair("/v1/opening/BW-0000001", R"("usd":"1200.00")"),
-        std::pair("/v1/record/certificate/AO-0000123-BW", R"("vouched_by":"importer_only")"),
-        std::pair("/v1/office-notes?about=BW-0000001", "The seal was checked at the counter."),
-        std::pair("/v1/office/companies", "Kalahari Rough")}) {
+  for (const auto& [path, text] : texts) {
     const auto response = http.get(path);
-    EXPECT_TRUE(response && response->contains(text)) << (response ? *response : response.error().to_string());
+    EXPECT_TRUE(response && response->contains(text))
+        << path << " lacks " << text << ": " << (response ? *response : response.error().to_string());
   }
 }
 
+/// Deletes the data and keys of BW's node, and restores it from the archive's backup/.
+void restore_stored_backup(const DaemonNetwork& network) {
+  for (const char* lost : {"data", "node.key", "viewing-keys"})
+    std::filesystem::remove_all(network.node_folder("BW") / lost);
+  const auto restored = DaemonNetwork::run_daemon(
+      {"restore", (network.folder() / "backup").string(), "--config", network.configuration("BW")});
+  ASSERT_EQ(restored.exit_code, 0) << restored.output;
+}
+
+// Release 0.4.0 wrote rules-4.tgz. It has confidential values, a recorded certificate, a document, office records, and
+// a backup of BW's node. That release's backups have no documents.
+constexpr const char* kConfidentialNetwork = KIMBERLITE_SOURCE_DIR "/tests/data/networks/rules-4.tgz";
+constexpr StoredTip kConfidentialTip{.height = 18,
+                                     .log_root = "6b347f4ddf1f5681689021cdcb29317c3eafed38c4a0c022d56adf77382fbc84",
+                                     .state_root = "9fb20959c53b986377067325fa57e2f6d37c4db2a29b491a0e19581957e8f195"};
+constexpr auto kConfidentialTexts = std::to_array<StoredText>({
+    {"/v1/opening/BW-0000001", R"("usd":"1200.00")"},
+    {"/v1/record/certificate/AO-0000123-BW", R"("vouched_by":"importer_only")"},
+    {"/v1/office-notes?about=BW-0000001", "The seal was checked at the counter."},
+    {"/v1/office/companies", "Kalahari Rough"},
+});
+
 TEST(OldNetwork, AConfidentialLogKeepsItsRootsValuesAndDocuments) {
   DaemonNetwork network({.archive = kConfidentialNetwork});
-  expect_confidential_contents(network);
+  expect_stored_contents(network, kConfidentialTip, kConfidentialTexts);
   run_cli_checked(network, {"audit", "--documents"});
   run_cli_checked(network, {"verify", (network.folder() / "proofs/BW-0000002.proof").string()});
 }
 
 TEST(OldNetwork, AStoredBackupIsRestored) {
   DaemonNetwork network({.archive = kConfidentialNetwork});
-  for (const char* lost : {"data", "node.key", "viewing-keys"})
-    std::filesystem::remove_all(network.node_folder("BW") / lost);
-  const auto restored = DaemonNetwork::run_daemon(
-      {"restore", (network.folder() / "backup").string(), "--config", network.configuration("BW")});
-  ASSERT_EQ(restored.exit_code, 0) << restored.output;
-  expect_confidential_contents(network);
+  ASSERT_NO_FATAL_FAILURE(restore_stored_backup(network));
+  expect_stored_contents(network, kConfidentialTip, kConfidentialTexts);
 }
 
-INSTANTIATE_TEST_SUITE_P(Released, OldNetworkTest, testing::Values("format-1", "rules-2", "rules-3", "rules-4"),
-                         [](const auto& row) {
+// Release 0.5.0 wrote rules-5.tgz. It has confidential values, corrections, write-offs, a supplement, a document,
+// office records, and a backup of BW's node. BW-0000002 comes from the note BW-P-1, was corrected four times, and is
+// the allocated source of IN-0000001.
+constexpr const char* kCorrectedNetwork = KIMBERLITE_SOURCE_DIR "/tests/data/networks/rules-5.tgz";
+constexpr StoredTip kCorrectedTip{.height = 56,
+                                  .log_root = "e2fe16b54fba28acbb2288b9f428d2bc6be525bb0866be35abbe9e9a793d6990",
+                                  .state_root = "40bb26b5dff116481435a045c05df07d4ce621726925cd8616f040286f0f6b40"};
+constexpr auto kCorrectedTexts = std::to_array<StoredText>({
+    {"/v1/opening/BW-0000002", R"("usd":"9000.00")"},
+    {"/v1/opening/BW-0000002", R"("usd":"800000.00")"},  // before the correction of the receipt
+    {"/v1/record/certificate/BW-0000002", R"("corrections":4)"},
+    {"/v1/record/certificate/BW-0000002", R"("written_off_carats":"5.00")"},
+    {"/v1/record/certificate/BW-0000003", R"("received_carats":"45.00")"},
+    {"/v1/record/certificate/IN-0000001", R"("allocated":true)"},
+    {"/v1/record/correction/BW-0000002-C1", R"("carats":"100.00")"},
+    {"/v1/record/correction/BW-0000002-C2", R"("step":"refusal")"},
+    {"/v1/record/correction/BW-0000002-C3", R"("action":"correct.receipt")"},
+    {"/v1/record/correction/BW-0000002-C4", R"("party":"IN","holder":"IN-AUTHORITY")"},
+    {"/v1/record/correction/BW-0000003-C1", R"("supplement":"DELIVERY-2")"},
+    {"/v1/record/correction/BW-0000004-C1", R"("rejection":"see the invoice")"},
+    {"/v1/record/correction/BW-0000004-C2", R"("state":"pending")"},
+    {"/v1/record/write-off/IN-POLISHED", R"("kind":"polished")"},
+    {"/v1/record/write-off/IN-LOST", R"("cancelled":true)"},
+    {"/v1/record/licence/BW-MINE-1", R"("until_date":"2027-12-31")"},
+    {"/v1/record/trade-note/BW-P-1", R"("carats":"150.00")"},
+    {"/v1/office-notes?about=BW-0000001", "The seal was checked at the counter."},
+    {"/v1/office-notes?about=BW-0000002", "*** asked for a copy."},  // an erased company
+    {"/v1/office/companies", "Sample Mining Ltd"},
+    {"/v1/office/foreign-parties?numbers=BW-0000001", "Sample Diggers Ltd"},  // its former name
+    {"/v1/office/foreign-parties?numbers=BW-0000002", "Sample Mining (Pty) Ltd"},
+    {"/v1/office/foreign-parties?numbers=BW-0000006", "Sample Gems NV"},
+    {"/v1/office/foreign-parties?numbers=BW-0000006", "Sample Polishing Pvt Ltd"},  // from the activity log
+    {"/v1/office/people", "Officer A"},
+    {"/v1/office/invitations", "Example Rough Buyers Ltd"},
+    {"/v1/office/applications", "Attach the invoice."},
+    {"/v1/office/approved-application?number=BW-0000005", "INV-17"},
+    {"/v1/office/approved-application?number=BW-0000005", "invoice.pdf"},
+    {"/v1/office/approved-application?number=BW-0000005", "The weight agrees."},
+    {"/v1/office/prints?number=BW-0000005", R"("count":1)"},
+    {"/v1/office/prints?number=BW-0000005", "Sample Diamond Office"},
+    {"/v1/office/remarks?number=AO-0000123-BW", "The parcel was collected."},
+});
+
+TEST(OldNetwork, ACorrectedLogKeepsItsRootsRecordsAndDocuments) {
+  DaemonNetwork network({.archive = kCorrectedNetwork});
+  expect_stored_contents(network, kCorrectedTip, kCorrectedTexts);
+  run_cli_checked(network, {"audit", "--documents"});
+}
+
+TEST(OldNetwork, AStoredBackupIsRestoredWithCorrectionsAndDocuments) {
+  DaemonNetwork network({.archive = kCorrectedNetwork});
+  ASSERT_NO_FATAL_FAILURE(restore_stored_backup(network));
+  expect_stored_contents(network, kCorrectedTip, kCorrectedTexts);
+  run_cli_checked(network, {"audit", "--documents"});
+}
+
+TEST(OldNetwork, StoredProofEvidenceAndValuesOfACorrectedCertificateVerify) {
+  const DaemonNetwork network({.archive = kCorrectedNetwork});
+  const std::filesystem::path proofs = network.folder() / "proofs";
+  for (const char* file : {"BW-0000002.proof", "BW-0000002.evidence"}) {
+    const std::string output = run_cli_checked(network, {"--json", "verify", (proofs / file).string()}).output;
+    const auto proven = boost::json::parse(output);
+    EXPECT_EQ(proven.at("checkpoint_root").as_string(), kCorrectedTip.log_root) << file;
+    EXPECT_TRUE(output.contains("BW-0000002-C4")) << output;
+  }
+  const auto values = run_cli_checked(network, {"values", "check", (proofs / "corrected.values").string(), "--csv"});
+  for (const char* value : {"declared,9000.00", "earlier,800000.00", "received,1500.00"})
+    EXPECT_TRUE(values.output.contains(value)) << values.output;
+}
+
+INSTANTIATE_TEST_SUITE_P(Released, OldNetworkTest,
+                         testing::Values("format-1", "rules-2", "rules-3", "rules-4", "rules-5"), [](const auto& row) {
                            std::string name = row.param;
                            std::erase(name, '-');
                            return name;

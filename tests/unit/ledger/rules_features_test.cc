@@ -127,6 +127,24 @@ TEST(RulesFeatures, Version4IsFrozen) {
   EXPECT_THAT(features_added_by(4), testing::UnorderedElementsAreArray(released));
 }
 
+TEST(RulesFeatures, Version5IsFrozen) {
+  const std::vector<std::string_view> released{"corrections",
+                                               "true_dates_at_any_time",
+                                               "further_origins",
+                                               "supplement_passes_bans",
+                                               "embargo_by_motion",
+                                               "bans_state_their_start",
+                                               "administrators",
+                                               "validity_as_printed",
+                                               "digits_as_printed",
+                                               "minimum_tolerance",
+                                               "history_is_not_booked",
+                                               "closures_follow_notes",
+                                               "replacement_after_restriction",
+                                               "licence_valid_when_mined"};
+  EXPECT_THAT(features_added_by(5), testing::UnorderedElementsAreArray(released));
+}
+
 TEST(RulesFeatures, NewestSupportedVersionHasAll) {
   for (const RulesFeatureRow& row : kRulesFeatures)
     EXPECT_TRUE(has_feature(newest_supported_rules_version(), row.feature)) << row.name;
