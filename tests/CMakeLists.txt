@@ -6,7 +6,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_G
 endif()
 
 # This limit only ends a test that hangs. A busy machine can make a test ten times as slow.
-set(KIMBERLITE_TEST_TIMEOUT_SECONDS 600)
+set(KIMBERLITE_TEST_TIMEOUT_SECONDS 1800)
 if(KIMBERLITE_SANITIZE)
   set(KIMBERLITE_TEST_TIMEOUT_SECONDS 3600)
 endif()

@@ -191,7 +191,7 @@ std::string EarlierEvent::explain(const std::string& message) const {
                         "If the row is one of several deliveries, remove it, and record any new delivery with "
                         "`kimberlite supplement ",
                         id, "`. Otherwise, correct the row",
-                        remedy.empty() ? "." : ", or the ledger with `kimberlite correct receipt`.");
+                        remedy.empty() ? "." : ", or the ledger with `kimberlite correct receipt " + id + "`.");
   if (!remedy.empty())
     return absl::StrCat("the row differs from your entry for ", id, " in ", comparison.describe(), ". ", note,
                         advice_to_correct(remedy, id),

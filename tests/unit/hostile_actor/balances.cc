@@ -148,6 +148,10 @@ void check_bookings(const Books& books, const v1::CertificateRecord& record, Bre
   if (!record.received_values().empty())
     excuse(record.importer(), record.receipt_day(),
            absl::StrCat(v1::TRADE_FLOW_IMPORT, record.received_values(0).commitment()));
+  auto value = record.received_values().rbegin();
+  for (auto later = record.deliveries().rbegin();
+       later != record.deliveries().rend() && value != record.received_values().rend(); ++later, ++value)
+    excuse(record.importer(), later->receipt_day(), absl::StrCat(v1::TRADE_FLOW_IMPORT, value->commitment()));
   if (due != booked) breaches.emplace("totals", record.number() + " has bookings that differ from its values");
 }
 
