@@ -149,7 +149,10 @@ void warn_before_correction(const StateReader& state, const ledger::Context& con
       std::ranges::equal(draft.before.sources(), draft.after.sources(), {}, &v1::Source::number, &v1::Source::number);
   warn_of_further_origins(state, draft.after, keeps_sources ? earlier : ledger::OriginSet(), warnings);
   if (!is_participant_code(draft.after.importer())) return;
-  for (const auto check : {&ledger::require_may_trade, &ledger::require_no_ban}) {
+  const auto passes_bans = [](const ledger::Context& rules, const v1::CertificateRecord& goods) {
+    return ledger::require_no_ban(rules, goods);
+  };
+  for (const auto check : {&ledger::require_may_trade, +passes_bans}) {
     const Result<void> allowed = check(context, draft.after);
     if (allowed || !check(context, draft.before)) continue;
     std::string cause = allowed.error().message;

@@ -14,11 +14,12 @@
 namespace kimberlite::ledger {
 namespace {
 
-std::optional<ApplicableBan> importers_ban_on(const Context& context, const v1::CertificateRecord& certificate) {
+std::optional<ApplicableBan> importers_ban_on(const Context& context, const v1::CertificateRecord& certificate,
+                                              std::optional<TimeMs> begun_after = {}) {
   // Only corrections and recorded supplements let another party than the importer get here.
   const bool is_other = context.has(RulesFeature::kCorrections) && context.signer.party() != certificate.importer();
   const std::string importer = is_other ? acting_participant(context, certificate.importer()) : context.signer.party();
-  return find_import_ban(context.transaction, context.rules_version, importer, certificate);
+  return find_import_ban(context.transaction, context.rules_version, importer, certificate, begun_after);
 }
 
 }  // namespace
@@ -60,8 +61,9 @@ void note_measures(const Context& context, v1::CertificateRecord& certificate) {
   for (const std::string& origin : origins.known) note(origin_embargo(context, origin));
 }
 
-Result<void> require_no_ban(const Context& context, const v1::CertificateRecord& certificate) {
-  const auto ban = importers_ban_on(context, certificate);
+Result<void> require_no_ban(const Context& context, const v1::CertificateRecord& certificate,
+                            std::optional<TimeMs> begun_after) {
+  const auto ban = importers_ban_on(context, certificate, begun_after);
   if (!ban) return {};
   return fail(Reason::IMPORTER_RULE, "number", ban->description);
 }

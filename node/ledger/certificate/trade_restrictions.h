@@ -2,6 +2,7 @@
 // state.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "kimberlite/v1/state.pb.h"
@@ -25,7 +26,8 @@ Result<void> require_may_trade(const Context& context, const v1::CertificateReco
 void note_measures(const Context& context, v1::CertificateRecord& certificate);
 
 /// Fails with IMPORTER_RULE if the importer bans the goods. See find_import_ban().
-Result<void> require_no_ban(const Context& context, const v1::CertificateRecord& certificate);
+Result<void> require_no_ban(const Context& context, const v1::CertificateRecord& certificate,
+                            std::optional<TimeMs> begun_after = {});
 /// Like require_no_ban(), but accepts the goods for the reason `exception` if every ban on them allows that, and notes
 /// this in the certificate. Fails with FIELD_OUT_OF_RANGE if there is a reason but no ban.
 Result<void> pass_bans(const Context& context, v1::CertificateRecord& certificate, const std::string& exception);

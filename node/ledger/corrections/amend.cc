@@ -207,10 +207,9 @@ Result<void> CertificateChange::amend_printed_dates() {
   // An exception ends with its receipt, so it must not let the date move either.
   v1::CertificateRecord without_exception = after_;
   without_exception.clear_excepted_bans();
-  const Result<void> unbanned = require_no_ban(context_, without_exception);
   set_printed_shipment(after_);
-  set_printed_shipment(without_exception);
-  if (unbanned || !require_no_ban(context_, without_exception)) return {};
+  const Result<void> unbanned = require_no_ban(context_, without_exception, TimeMs{after_.shipped_ms()});
+  if (unbanned) return {};
   return fail(
       Reason::IMPORTER_RULE, "issue_day",
       concat({unbanned.error().message,

@@ -305,11 +305,12 @@ void CertificateChange::need_independent_party() {
 }
 
 void CertificateChange::need_banning_importer() {
-  // A ban acts at the receipt. The importer must agree only if its ban could not stop the goods there.
-  if (!is_confirmed(after_) && !require_no_ban(context_, after_)) return;
+  // A ban acts at the receipt. The importer must agree only if one of its bans could not stop the goods there.
+  const bool is_stopped = !is_confirmed(after_) && !require_no_ban(context_, after_);
+  if (is_stopped && after_.shipped_ms() == 0) return;
   v1::CertificateRecord shipped_now = after_;
   shipped_now.clear_shipped_ms();
-  if (!require_no_ban(context_, shipped_now))
+  if (!require_no_ban(context_, shipped_now, is_stopped ? std::optional(TimeMs{after_.shipped_ms()}) : std::nullopt))
     need({v1::SIGNER_ROLE_IMPORTER, {acting_participant(context_, after_.importer())}});
 }
 

@@ -45,22 +45,25 @@ bool can_be_excepted(const v1::CertificateRecord& certificate, const v1::BanReco
 }
 
 std::optional<ApplicableBan> find_import_ban(const Transaction& transaction, std::uint32_t rules_version,
-                                             std::string_view importer, const v1::CertificateRecord& certificate) {
+                                             std::string_view importer, const v1::CertificateRecord& certificate,
+                                             std::optional<TimeMs> begun_after) {
   if (!has_feature(rules_version, RulesFeature::kImportBans)) return std::nullopt;
+  const auto ban_on = [&](std::string_view territory) {
+    auto ban = ban_in_force(transaction, rules_version, importer, territory, certificate);
+    if (ban && begun_after && ban->from_ms() <= begun_after->value) ban.reset();
+    return ban;
+  };
   const OriginSet origins = origins_of(certificate);
   for (const std::string& origin : origins.known)
-    if (auto ban = ban_in_force(transaction, rules_version, importer, origin, certificate))
-      return describe_ban(*std::move(ban), concat({"from ", origin}));
+    if (auto ban = ban_on(origin)) return describe_ban(*std::move(ban), concat({"from ", origin}));
   if (!has_feature(rules_version, RulesFeature::kOriginSets)) return std::nullopt;
 
-  if (auto ban = ban_in_force(transaction, rules_version, importer, certificate.exporter(), certificate);
-      ban && ban->covers_exports())
+  if (auto ban = ban_on(certificate.exporter()); ban && ban->covers_exports())
     return describe_ban(*std::move(ban), concat({"that are exported from ", certificate.exporter()}));
   if (!origins.has_unknown) return std::nullopt;
   const auto covering = transaction.find<v1::UnknownOriginBans>(importer).value_or(v1::UnknownOriginBans());
   for (const std::string& origin : covering.origins())
-    if (auto ban = ban_in_force(transaction, rules_version, importer, origin, certificate))
-      return describe_ban(*std::move(ban), "of unknown origin");
+    if (auto ban = ban_on(origin)) return describe_ban(*std::move(ban), "of unknown origin");
   return std::nullopt;
 }
 

@@ -28,8 +28,10 @@ bool can_be_excepted(const v1::CertificateRecord& certificate, const v1::BanReco
 /// Returns a ban of `importer` that is in force and covers the certificate's origins, its exporter or its unknown part.
 /// Goods whose shipment was entered before the ban began are exempt, and unshipped goods are not. A ban does not cover
 /// a receipt that states an exception for it, while can_be_excepted() holds.
+/// With `begun_after`, it ignores the bans that had begun by then.
 std::optional<ApplicableBan> find_import_ban(const Transaction& transaction, std::uint32_t rules_version,
-                                             std::string_view importer, const v1::CertificateRecord& certificate);
+                                             std::string_view importer, const v1::CertificateRecord& certificate,
+                                             std::optional<TimeMs> begun_after = {});
 
 /// Returns the start of a ban that is imposed at `now` without a stated start, after the `lifted` ban on the same
 /// origin. Before bans could be amended, their scope was changed by lifting and imposing them. Under

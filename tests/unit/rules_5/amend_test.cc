@@ -144,6 +144,20 @@ TEST_F(Amending, AReceivedReexportGetsABannedSourceOnlyWithTheImportersSignature
   EXPECT_EQ(missing(kOnward), "importer:IN");
 }
 
+TEST_F(Amending, AnEarlierBanDoesNotHideALaterOne) {
+  import_on_paper("RU-0000001");
+  for (const char* importer : {"IN", "EC"}) ban(importer, "ZA");
+  by("EC", reexport(world, kOnward, "IN", {{"OPEN-EC-ZA", 500}, {"RU-0000001-EC", 500}}), ship(kOnward));
+  world.advance_days(5);
+  const std::string between = date_in(world, -2);
+  for (const char* importer : {"IN", "EC"}) ban(importer, "RU");
+  by("EC", amend(kOnward, {{"sources", draws({{"OPEN-EC-ZA", 1}, {"RU-0000001-EC", 999}})}}));
+  EXPECT_TRUE(missing(kOnward).contains("importer:IN"));
+  world.advance_days(30);
+  by("EC", with(record_printed(world, "AO-0000777", "EC"), {{"origins", {"RU", "ZA"}}}));
+  refused("EC", amend("AO-0000777-EC", {{"issue_date", between}}), Reason::IMPORTER_RULE);
+}
+
 TEST_F(Amending, DrawsShiftToAnEmbargoedSourceOnlyIfTheGoodsLeftBefore) {
   import_on_paper();
   deliver(reexport(world, kOnward, "IN", {{"OPEN-EC-ZA", 500}, {kRecord, 500}}));
