@@ -207,7 +207,9 @@ Result<std::string> order_of(SqlBuilder& builder) {
   if (keys.empty()) builder.cursor_columns.clear();
   std::ranges::sort(keys, {}, [&](std::size_t column) { return builder.columns[column].key_position; });
   for (const std::size_t key : keys) {
-    text.append(text.empty() ? " ORDER BY " : ", ").append(builder.name(key)).append(direction);
+    // With a column named twice, SQLite would not see that an index has this order, and would read past the page's end.
+    if (std::ranges::count(builder.cursor_columns, key) == 0)
+      text.append(text.empty() ? " ORDER BY " : ", ").append(builder.name(key)).append(direction);
     builder.cursor_columns.push_back(key);
   }
   return is_in_order ? "" : text;
