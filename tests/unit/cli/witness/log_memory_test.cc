@@ -15,6 +15,7 @@
 #include "proto/messages/strict.h"
 #include "proto/validators/vote_payload.h"
 #include "tests/unit/cli/test_log.h"
+#include "tests/unit/proto/sample_proof.h"
 #include "tests/unit/proto/samples.h"
 #include "tests/world/must.h"
 
