@@ -21,6 +21,7 @@
 #include "cli/terminal/option_checks.h"
 #include "proto/base/release.h"
 #include "proto/crypto/signature_rules.h"
+#include "proto/text/error_json.h"
 #include "proto/text/help_format.h"
 #include "proto/text/nearest.h"
 
@@ -117,7 +118,7 @@ std::string missing_options(const CLI::App& command) {
 }
 
 /// Returns the error message for an unknown option or subcommand, with the closest valid name as a suggestion.
-std::string describe_unknown_word(const CLI::App& command, const std::string& word) {
+Explanation describe_unknown_word(const CLI::App& command, const std::string& word) {
   const bool is_option = word.starts_with('-');
   const std::string typed = is_option ? word.substr(0, word.find('=')) : word;
   std::set<std::string> names;
@@ -131,16 +132,17 @@ std::string describe_unknown_word(const CLI::App& command, const std::string& wo
   }
   if (is_option && names.contains(typed)) return "the option " + typed + " must come after the command";
   const std::string meant = nearest_name(typed, names);
-  return std::string("unknown ") + (is_option ? "option" : "command") + " \"" + typed + "\"" +
-         (meant.empty() ? "" : ". Did you mean " + meant + "?");
+  return {std::string("unknown ") + (is_option ? "option" : "command") + " \"" + typed + "\"",
+          meant.empty() ? Remedy() : "Did you mean " + meant + "?"};
 }
 
 /// Returns the message for a parse error, with a pointer to the relevant --help.
-std::string describe_usage_error(const CLI::App& app, const CLI::ParseError& problem) {
+Explanation describe_usage_error(const CLI::App& app, const CLI::ParseError& problem) {
   const CLI::App& command = command_of(app);
   const auto unknown = app.remaining(true);
   const bool no_command = !command.get_subcommands([](const CLI::App*) { return true; }).empty();
-  std::string what = describe_parse_error(problem);
+  // The parser passes on the result of an option's check only as text.
+  Explanation what = explanation_of_released_text(describe_parse_error(problem));
   if (!unknown.empty() && (no_command || unknown.front().starts_with('-'))) {
     // `correct` takes a mistyped subcommand for its number.
     const CLI::Option* number = command.get_option_no_throw("NUMBER");
@@ -155,7 +157,8 @@ std::string describe_usage_error(const CLI::App& app, const CLI::ParseError& pro
   }
   std::string names;
   for (const CLI::App* at = &command; at != &app; at = at->get_parent()) names.insert(0, " " + at->get_name());
-  return what + (what.ends_with('?') || what.ends_with('.') ? "" : ".") + " See `kimberlite" + names + " --help`.";
+  what.add_remedy("See `kimberlite" + names + " --help`.");
+  return what;
 }
 
 }  // namespace
@@ -185,7 +188,7 @@ ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::
   const auto fast = check_fast_verification();
   frequent_signers().set_libsodium_only(!fast);
   if (!fast)
-    err << "warning: using libsodium only, because the fast signature check is faulty: " << fast.error().message
+    err << "warning: using libsodium only, because the fast signature check is faulty: " << fast.error().message.text()
         << '\n';
   set_passphrase_source(context.options.passphrase_file);
   failover_list().reset(&err);

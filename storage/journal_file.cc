@@ -98,9 +98,9 @@ Result<std::unique_ptr<JournalFile>> create_journal_file(const std::filesystem::
     return std::filesystem::exists(path, error) || error;
   };
   if (exists())
-    return fail(Reason::STORE_IO, path.string(),
-                "a vote journal already exists and will not be overwritten. Keep this file, because it records the "
-                "node's votes, and check that the data folder is the one that you meant.");
+    return fail(Reason::STORE_IO, path.string(), "a vote journal already exists and will not be overwritten",
+                "Keep this file, because it records the node's votes, and check that the data folder is the one that "
+                "you meant.");
   // Fill the file under a temporary name, so that a file with the final name is always complete.
   const std::filesystem::path unfinished = path.string() + ".new";
   Descriptor descriptor(::open(unfinished.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, kOwnerOnly));
@@ -108,9 +108,9 @@ Result<std::unique_ptr<JournalFile>> create_journal_file(const std::filesystem::
   TRY(lock(descriptor, path));
   // Check again under the lock: another process may have finished creating the journal in the meantime.
   if (exists())
-    return fail(Reason::STORE_IO, path.string(),
-                "a vote journal already exists and will not be overwritten. Keep this file, because it records the "
-                "node's votes, and check that the data folder is the one that you meant.");
+    return fail(Reason::STORE_IO, path.string(), "a vote journal already exists and will not be overwritten",
+                "Keep this file, because it records the node's votes, and check that the data folder is the one that "
+                "you meant.");
   if (::ftruncate(descriptor.number(), 0) != 0) return system_error(unfinished, "ftruncate");
 
   auto file = std::make_unique<PosixJournalFile>(path, std::move(descriptor), bytes);

@@ -225,9 +225,9 @@ Result<TipRecord> read_tip(const Database& database, const std::filesystem::path
   if (*stored != chain_id) {
     return fail(
         Reason::STORE_OTHER_NETWORK, directory.string(),
-        "the store belongs to the network " + stored->hex() + ", but the genesis document is for " + chain_id.hex() +
-            ". Check the paths of the genesis document and the data folder. If both are correct, move this store "
-            "folder away, keep the vote journal, and start the node, which then fetches the log from its peers.");
+        "the store belongs to the network " + stored->hex() + ", but the genesis document is for " + chain_id.hex(),
+        "Check the paths of the genesis document and the data folder. If both are correct, move this store folder "
+        "away, keep the vote journal, and start the node, which then fetches the log from its peers.");
   }
   TRY_ASSIGN(const std::optional<std::string> tip, database.get({}, Family::kMeta, kTipKey));
   std::optional<TipRecord> record = decode_tip(tip.value_or(""));

@@ -74,7 +74,8 @@ Result<ChunkTop> ChunkTop::decode(unsigned depth, const Digest& state_root, std:
   if (depth > kChunkDepthMax)
     return fail(Reason::FIELD_OUT_OF_RANGE, "depth",
                 "the snapshot is split into too many chunks: the depth in its manifest must be at most " +
-                    std::to_string(kChunkDepthMax) + ". Get the snapshot again from another node.");
+                    std::to_string(kChunkDepthMax),
+                "Get the snapshot again from another node.");
   ChunkTop top(depth, state_root);
   if (state_root.is_zero()) return top;
   std::optional<Error> wrong;
@@ -105,16 +106,16 @@ Result<ChunkTop> ChunkTop::decode(unsigned depth, const Digest& state_root, std:
         // root.
         if (page && id.nibbles > 0 && page->lone_leaf(0, kPageSlots))
           wrong = Error{Reason::PROOF_INVALID, field,
-                        "the snapshot's manifest is invalid, because a page of its hash tree has only one record. Only "
-                        "the top page may have a single record. Get the snapshot again from another node."};
+                        "the snapshot's manifest is invalid, because a page of its hash tree has only one record",
+                        "Only the top page may have a single record. Get the snapshot again from another node."};
         return wrong ? std::nullopt : std::move(page);
       },
       top.pages_);
   if (!whole) return std::unexpected(*wrong);
   if (!pages.empty())
     return fail(Reason::MALFORMED, "pages",
-                "the snapshot's manifest is invalid, because it lists too many pages of hashes. Get the snapshot again "
-                "from another node.");
+                "the snapshot's manifest is invalid, because it lists too many pages of hashes",
+                "Get the snapshot again from another node.");
   return top;
 }
 
@@ -154,8 +155,8 @@ ChunkTop::Expected ChunkTop::expected(std::uint32_t chunk) const {
 Result<MapPages> ChunkTop::check(std::uint32_t chunk, std::span<const StateItem> items) const {
   if (chunk >= chunk_count(depth_))
     return fail(Reason::FIELD_OUT_OF_RANGE, "chunk",
-                "the snapshot has no such chunk: the chunk index must be below " + std::to_string(chunk_count(depth_)) +
-                    ". Get the snapshot again from another node.");
+                "the snapshot has no such chunk: the chunk index must be below " + std::to_string(chunk_count(depth_)),
+                "Get the snapshot again from another node.");
   std::vector<MapLeaf> leaves;
   for (const StateItem& item : items) leaves.emplace_back(map_path(item.key), map_value_digest(item.value));
   std::ranges::sort(leaves, {}, &MapLeaf::path);

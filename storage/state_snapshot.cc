@@ -199,9 +199,10 @@ Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path&
   std::error_code error;
   const auto disk = fs::space(folder, error);
   if (error || disk.available < bytes + overhead + kFreeBytesMin)
-    return fail(Reason::STORE_IO, folder.string(),
-                "the disk has too little free space for a state snapshot of " + std::to_string(bytes + overhead) +
-                    " bytes. Free some disk space.");
+    return fail(
+        Reason::STORE_IO, folder.string(),
+        "the disk has too little free space for a state snapshot of " + std::to_string(bytes + overhead) + " bytes",
+        "Free some disk space.");
 
   const auto older = complete_snapshots(folder);
   const fs::path whole = folder / file_name(state.tip().height.value);
@@ -250,10 +251,10 @@ std::shared_ptr<const StateSnapshot> StateSnapshot::newest(const fs::path& folde
 
 Result<std::vector<StateItem>> StateSnapshot::chunk(std::uint32_t chunk) const {
   if (chunk >= chunk_count(manifest_.depth))
-    return fail(Reason::FIELD_OUT_OF_RANGE, "chunk",
-                "the snapshot has no such chunk: the chunk index must be below " +
-                    std::to_string(chunk_count(manifest_.depth)) +
-                    ". The node that requested this part of the snapshot used a wrong index.");
+    return fail(
+        Reason::FIELD_OUT_OF_RANGE, "chunk",
+        "the snapshot has no such chunk: the chunk index must be below " + std::to_string(chunk_count(manifest_.depth)),
+        "The node that requested this part of the snapshot used a wrong index.");
   // A chunk without items has no file.
   const fs::path file = folder_ / file_name(chunk);
   auto items = decode_items(read_file(file).value_or(std::string()));

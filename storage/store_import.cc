@@ -175,7 +175,7 @@ class DatabaseImport final : public StoreImport {
 
   Result<void> add_leaf(LogBatch& batch, const std::string& leaf) const {
     const auto signed_bytes = decode_accepted_leaf(leaf);
-    if (!signed_bytes) return fail(Reason::LEAF_ALTERED, "leaves", signed_bytes.error().to_string());
+    if (!signed_bytes) return fail(Reason::LEAF_ALTERED, "leaves", signed_bytes.error().message);
     if (!signed_bytes->empty()) {
       v1::SignedEnvelope envelope;
       if (!envelope.ParseFromString(*signed_bytes))

@@ -43,9 +43,8 @@ Result<std::unique_ptr<VoteJournal>> VoteJournal::open(std::unique_ptr<JournalFi
 
 Result<void> VoteJournal::append(std::span<const JournalEntry> entries) {
   if (failed_)
-    return fail(Reason::STORE_IO, "vote journal",
-                "an earlier write failed, so the contents of the journal are unknown. Check the disk and its free "
-                "space, then restart the node.");
+    return fail(Reason::STORE_IO, "vote journal", "an earlier write failed, so the contents of the journal are unknown",
+                "Check the disk and its free space, then restart the node.");
   while (!entries.empty()) {
     std::size_t count = 0;
     std::uint64_t blocks = 0;

@@ -171,7 +171,7 @@ Result<bool> Auditor::compare_with_memory(const SignedLog& presented) {
        .link = "checkpoint",
        .place = "root of " + std::to_string(presented.checkpoint.size.value) + " leaves",
        .expected = "a log that agrees with the log recorded in " + resume_file_.string(),
-       .found = error.field + ": " + error.message,
+       .found = error.field + ": " + error.message.text(),
        .cause = is_fork
                     ? "node keys, which may be retired ones, were misused, or the network was restored from old backups"
                     : "this copy of the log is incomplete, damaged or forged",
@@ -201,7 +201,7 @@ Result<void> Auditor::try_resume(const SignedLog& presented, bool checks_upper_t
       resume_file_.clear();  // Keep the file, because it covers more of the log.
       [[fallthrough]];
     default:
-      report_.resume_file_error = std::move(error.message);
+      report_.resume_file_error = error.message.text();
       return {};
   }
 }
@@ -294,7 +294,7 @@ Result<void> Auditor::check_genesis_copy() {
   const auto copy = source_.get("genesis.json");
   if (!copy) return copy.error().reason == Reason::NOT_FOUND ? Result<void>{} : std::unexpected(copy.error());
   if (*copy != genesis_.bytes && normalize_text_file(*copy) != genesis_.bytes) {
-    const std::string layout = explain_layout_mismatch(genesis_, tagged_digest(kGenesisTag, *copy).hex());
+    const std::string layout = explain_layout_mismatch(genesis_, tagged_digest(kGenesisTag, *copy).hex()).text();
     add({.reason = Reason::WRONG_NETWORK,
          .link = "genesis",
          .place = "genesis.json",

@@ -18,8 +18,8 @@ Result<void> check_continues_audit(const SignedLog& audited, const SignedLog& lo
   if (log.checkpoint.size < audited.checkpoint.size)
     return fail(Reason::UNAVAILABLE, log.tiles->name(),
                 "this log is shorter than the one in " + resume_file.string() +
-                    ", whose hashes were not kept, so the two cannot be compared. Audit a node that has at least " +
-                    std::to_string(audited.checkpoint.size.value) +
+                    ", whose hashes were not kept, so the two cannot be compared",
+                "Audit a node that has at least " + std::to_string(audited.checkpoint.size.value) +
                     " log entries first. If none has, inform the Chair.");
   const auto proven = verify_signed_log(audited.note, log.epoch_chain, genesis);
   TRY_ASSIGN(const auto fork, find_fork(proven.value_or(audited), log));
@@ -28,8 +28,8 @@ Result<void> check_continues_audit(const SignedLog& audited, const SignedLog& lo
   if (proven) return std::unexpected(fork_error(*log.tiles, save_fork(genesis, *fork, beside)));
   const bool saved = save_note(audited, beside) && save_note(log, beside);
   return fail(Reason::LOG_INCONSISTENT, log.tiles->name(),
-              "this log conflicts with the one in " + resume_file.string() + ", and has other validators. " +
-                  (saved ? "Both checkpoints are in " + (beside / kSplitViewFolder).string() + ". " : "") +
+              "this log conflicts with the one in " + resume_file.string() + ", and has other validators",
+              (saved ? "Both checkpoints are in " + (beside / kSplitViewFolder).string() + ". " : "") +
                   "To get evidence that anybody can verify, audit another node and then this one again.");
 }
 

@@ -21,7 +21,7 @@ std::expected<VerifiedCheckpoint, Finding> check_checkpoint(std::string_view not
         .place = error.field.empty() ? "signed note" : error.field,
         .expected = "a checkpoint of \"" + origin + "\" signed by at least " + std::to_string(needed) + " of " +
                     std::to_string(validators.size()) + " validators",
-        .found = error.message,
+        .found = error.message.text(),
         .cause =
             "the checkpoint was altered, or the checkpoint and the genesis document belong to different networks"});
   }

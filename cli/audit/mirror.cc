@@ -32,17 +32,16 @@ Result<void> check_genesis(TileSource& source, const GenesisDocument& genesis, L
   TRY_ASSIGN(const auto bundle, fetch_tile(source, first));
   const auto leaves = split_bundle(bundle, first.width, true).leaves;
   if (leaves.empty())
-    return fail(
-        Reason::PROOF_TRUNCATED, source.name() + "/" + first.path(),
-        "the first entry bundle (a file of log entries) is empty. Try again, or choose another source with --tiles.");
+    return fail(Reason::PROOF_TRUNCATED, source.name() + "/" + first.path(),
+                "the first entry bundle (a file of log entries) is empty",
+                "Try again, or choose another source with --tiles.");
   const auto header = decode_block_leaf(leaves.front());
   const auto envelope = decode_accepted_leaf(leaves.front());
   const bool others =
       header ? header->chain_id != genesis.chain_id : envelope.has_value() && is_of_other_network(*envelope, genesis);
   if (!others) return {};  // The tile verification detects any other damage to the leaf.
-  return fail(Reason::WRONG_NETWORK, source.name(),
-              "this log and the genesis document belong to different networks. Check --tiles and --genesis. " +
-                  std::string(kGenesisLayoutAdvice));
+  return fail(Reason::WRONG_NETWORK, source.name(), "this log and the genesis document belong to different networks",
+              "Check --tiles and --genesis. " + std::string(kGenesisLayoutAdvice));
 }
 
 }  // namespace
@@ -59,9 +58,8 @@ Result<MirrorReport> mirror_log(TileSource& source, const GenesisDocument& genes
   if (const LogSize stored = memory->longest()->checkpoint.size; stored > size) {
     return fail(Reason::UNAVAILABLE, source.name(),
                 "the source has only " + std::to_string(size.value) + " log entries, but the mirror already has " +
-                    std::to_string(stored.value) +
-                    " entries of the same log. Try again when the source has caught up, or choose another source with "
-                    "--tiles.");
+                    std::to_string(stored.value) + " entries of the same log",
+                "Try again when the source has caught up, or choose another source with --tiles.");
   }
   return MirrorReport{copied, size};
 }

@@ -201,7 +201,7 @@ std::optional<Finding> Replay::execute(const BlockHeader& header) {
                      .link = "rule",
                      .place = leaf_name(index) + ", envelope " + envelope->id().hex() + " " + refusal.field,
                      .expected = "an envelope that the ledger rules accept",
-                     .found = std::string(reason_name(refusal.reason)) + ": " + refusal.message,
+                     .found = std::string(reason_name(refusal.reason)) + ": " + refusal.message.text(),
                      .cause =
                          "the validators that signed the checkpoint broke the ledger rules, or this release implements "
                          "different rules"};
@@ -256,7 +256,8 @@ Result<void> Replay::load(std::string last_leaf, ResumeFileReader& resume_file) 
   if (!header || header->state_root != state_.root())
     return fail(Reason::STATE_ROOT_DIFFERS, "state_root",
                 "the records that an earlier audit saved in the --keep file do not match the state root (the hash of "
-                "all records) of the last audited block. Audit the whole log again with a new --keep file.");
+                "all records) of the last audited block",
+                "Audit the whole log again with a new --keep file.");
   last_leaf_ = std::move(last_leaf);
   last_digest_ = leaf_hash(last_leaf_);
   last_ = *header;

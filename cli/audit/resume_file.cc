@@ -64,13 +64,14 @@ Result<void> ResumeFileWriter::finish() {
 Result<ResumeFileReader> ResumeFileReader::open(const std::filesystem::path& file) {
   std::error_code status;
   if (!std::filesystem::exists(file, status))
-    return fail(Reason::NOT_FOUND, file.string(), "the file does not exist. Check the path.");
+    return fail(Reason::NOT_FOUND, file.string(), "the file does not exist", "Check the path.");
   ResumeFileReader reader(file);
   std::string line(kFirstLine.size(), '\0');
   reader.stream_.read(line.data(), static_cast<std::streamsize>(line.size()));
   if (!line.starts_with(kAnyFirstLine))
     return fail(Reason::BAD_REQUEST, file.string(),
-                "this file was not written by an audit, so it will not be overwritten. Give --keep another file name.");
+                "this file was not written by an audit, so it will not be overwritten",
+                "Give --keep another file name.");
   reader.damaged_ = line != kFirstLine;
   return reader;
 }

@@ -78,7 +78,8 @@ Result<ResumePoint> load_resume_point(const std::filesystem::path& file, const G
     return fail(Reason::PROOF_TRUNCATED, file.string(),
                 "the file covers " + std::to_string(size.value) +
                     " log entries from an earlier audit, but the log being audited has only " +
-                    std::to_string(presented.checkpoint.size.value) + ". It is an older copy of the same log.");
+                    std::to_string(presented.checkpoint.size.value),
+                "It is an older copy of the same log.");
   std::vector<Digest> peaks = digests(resume_file);
   if (peaks.size() != static_cast<std::size_t>(std::popcount(size.value)) ||
       CompactRange(size, peaks).root() != saved.checkpoint.root)

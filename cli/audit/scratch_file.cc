@@ -50,8 +50,8 @@ Result<void> ScratchFile::write(std::uint64_t at, std::string_view bytes) {
     const ssize_t written = ::pwrite(file_, bytes.data(), bytes.size(), static_cast<off_t>(at));
     if (written < 0 && errno == EINTR) continue;
     if (written <= 0)
-      return fail(Reason::STORE_IO, "temporary file",
-                  std::string(std::strerror(errno)).append(". Set TMPDIR to a folder with more free space."));
+      return fail(Reason::STORE_IO, "temporary file", std::strerror(errno),
+                  "Set TMPDIR to a folder with more free space.");
     at += static_cast<std::uint64_t>(written);
     bytes.remove_prefix(static_cast<std::size_t>(written));
   }

@@ -14,8 +14,8 @@ Result<std::unique_ptr<TableFile>> TableFile::make(const std::filesystem::path& 
                                                    std::shared_ptr<const Keyring> keyring) {
   std::error_code status;
   if (std::filesystem::exists(file, status))
-    return fail(Reason::BAD_REQUEST, file.string(),
-                "the file already exists and will not be overwritten. Choose another file name.");
+    return fail(Reason::BAD_REQUEST, file.string(), "the file already exists and will not be overwritten",
+                "Choose another file name.");
   if (keyring) TRY(write_new_file(file, "", kSecretMode));  // SQLite would create the file with a public mode.
   TRY_ASSIGN(auto tables, tables::LedgerTables::create_for_bulk_load(file, genesis.chain_id));
   tables.use_keyring(std::move(keyring));
@@ -52,8 +52,8 @@ Result<Queue> TableFile::dequeue(Queue& queue, Phase phase) {
   changed_.wait(lock, [&] { return !queue.empty() || phase_ != phase; });
   if (phase_ == Phase::kAborted)
     return fail(Reason::LOG_INCONSISTENT, file_.string(),
-                "the log failed the audit, so the tables were not written to this file. See the audit's findings for "
-                "the cause.");
+                "the log failed the audit, so the tables were not written to this file",
+                "See the audit's findings for the cause.");
   bytes_ = 0;
   changed_.notify_all();
   return std::exchange(queue, {});

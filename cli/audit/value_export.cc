@@ -20,8 +20,8 @@ struct ExportedSeed {
 };
 using SeedsByCommitment = std::map<std::string, ExportedSeed>;
 
-std::unexpected<Error> invalid_export(std::string field, std::string message) {
-  return fail(Reason::PROOF_INVALID, std::move(field), std::move(message));
+std::unexpected<Error> invalid_export(std::string_view field, const std::string& cause) {
+  return fail(Reason::PROOF_INVALID, field, cause);
 }
 
 /// Returns the proven record with the values that `seeds` open, or nullopt if it does not belong in an export.

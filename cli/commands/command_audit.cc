@@ -168,9 +168,10 @@ std::string_view problem_of(const Finding& finding) {
 void print_findings(const Context& context, const AuditReport& report) {
   for (const auto& finding : report.findings) {
     // The general remedies are for the sender of an event. Only that of LOG_INCONSISTENT also helps an auditor.
-    std::string message(problem_of(finding));
-    if (finding.reason != Reason::LOG_INCONSISTENT) message += ". Do not rely on this copy of the log.";
-    context.report(Error{finding.reason, finding.link + ", " + finding.place, message}, ExitCode::kVerificationFailed);
+    const Remedy remedy =
+        finding.reason == Reason::LOG_INCONSISTENT ? Remedy() : "Do not rely on this copy of the log.";
+    context.report(Error{finding.reason, finding.link + ", " + finding.place, problem_of(finding), remedy},
+                   ExitCode::kVerificationFailed);
     context.err << "  expected:     " << printable(finding.expected) << "\n  found:        " << printable(finding.found)
                 << "\n  likely cause: " << finding.cause << '\n';
   }
@@ -214,7 +215,7 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
 
 void warn_of_earlier_forks(const Context& context, const std::filesystem::path& beside) {
   const auto clear = check_no_known_fork(beside);
-  if (!clear) context.err << "warning: " << printable(clear.error().message) << '\n';
+  if (!clear) context.err << "warning: " << printable(clear.error().message.text()) << '\n';
 }
 
 ExitCode audit(const Context& context, const AuditOptions& options) {
@@ -268,7 +269,7 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
                   ? "It contains the confidential values that your keys decrypt, so only your account may read it.\n"
                   : "The confidential values in it are NULL. To decrypt your own, add --viewing-keys FOLDER.\n");
   }
-  if (const std::string old = describe_old_log(*genesis, report->last_block_time_ms); !old.empty())
+  if (const std::string old = describe_old_log(*genesis, report->last_block_time_ms).text(); !old.empty())
     context.err << "warning: " << (report->blocks == 0 ? "that log has no blocks, so its age is unknown." : old)
                 << '\n';
   warn_of_earlier_forks(context, source_name);

@@ -89,25 +89,23 @@ Result<PrintedCode> parse_printed_code(const std::vector<std::string>& parts, co
   if (parts.size() < 2 || (parts.size() > 3 && parts.size() != kReceiptCodeParts) ||
       !absl::WebSafeBase64Unescape(parts[1], &signed_bytes) ||
       (parts.size() > 2 && !absl::WebSafeBase64Unescape(parts[2], &code.seed)))
-    return fail(
-        Reason::BAD_REQUEST, "CODE",
-        "this is not the full text of a certificate's QR code. Scan it again, and put the text in quotes. To "
-        "check only a number, add the printed revision, as in `--revision 2`. A copy that shows none is revision 1.");
+    return fail(Reason::BAD_REQUEST, "CODE", "this is not the full text of a certificate's QR code",
+                "Scan it again, and put the text in quotes. To check only a number, add the printed revision, as in "
+                "`--revision 2`. A copy that shows none is revision 1.");
   auto opened = open_envelope(signed_bytes, genesis.chain_id);
   if (!opened)
     return fail(Reason::PROOF_INVALID, "CODE",
-                "the code has no valid signature for this network (" + opened.error().message +
-                    "). Do not trust the printed certificate.");
+                "the code has no valid signature for this network (" + opened.error().message.text() + ")",
+                "Do not trust the printed certificate.");
   code.envelope = *std::move(opened);
   code.number = parts.front();
   const bool has_one_event = code.envelope->envelope().events_size() == 1;
   if (has_one_event) read_certificate_event(code);
   if (!has_one_event || event_certificate_number(code.event()) != code.number ||
       !(code.revision || code.event().has_receipt_confirm()))
-    return fail(
-        Reason::PROOF_INVALID, "CODE",
-        "the signed event does not issue, amend or confirm the certificate with the code's number. Do not trust the "
-        "printed certificate.");
+    return fail(Reason::PROOF_INVALID, "CODE",
+                "the signed event does not issue, amend or confirm the certificate with the code's number",
+                "Do not trust the printed certificate.");
   return code;
 }
 
@@ -269,14 +267,13 @@ ExitCode check_unsigned_receipt(const Context& context, const std::vector<std::s
   if (!printed && report->certificate &&
       (report->certificate->corrections() > 0 ||
        std::ranges::any_of(report->certificate->history(), guidance::is_amendment_line)))
-    return context.report({Reason::PROOF_INVALID, "CODE",
-                           "the code is not that of the current receipt. The certificate was corrected, so the print "
-                           "may be out of date. Do not accept it, and ask for a new one."},
-                          ExitCode::kVerificationFailed);
+    return context.report(
+        {Reason::PROOF_INVALID, "CODE", "the code is not that of the current receipt",
+         "The certificate was corrected, so the print may be out of date. Do not accept it, and ask for a new one."},
+        ExitCode::kVerificationFailed);
   if (!printed)
-    return context.report({Reason::PROOF_INVALID, "CODE",
-                           "the code does not belong to a receipt on this ledger. Scan it again. If the result is the "
-                           "same, do not accept the receipt."},
+    return context.report({Reason::PROOF_INVALID, "CODE", "the code does not belong to a receipt on this ledger",
+                           "Scan it again. If the result is the same, do not accept the receipt."},
                           ExitCode::kVerificationFailed);
   const std::string carats = format_hundredths(printed->certificate.received_centicarats());
   if (context.options.json) {
@@ -324,15 +321,16 @@ ExitCode check_printed_code(const Context& context, const std::vector<std::strin
   const std::string office = founding_office(*code, *genesis);
   const std::string issuer = report ? describe_issuer_contact(report->assessment) : "";
   if (is_missing && office.empty())
-    return context.report({Reason::PROOF_INVALID, "CODE",
-                           "the ledger has not accepted the signed event, and the genesis document does not list its "
-                           "key. Do not trust the printed certificate." +
-                               (issuer.empty() ? "" : " " + issuer + ".")},
-                          ExitCode::kVerificationFailed);
+    return context.report(
+        {Reason::PROOF_INVALID, "CODE",
+         "the ledger has not accepted the signed event, and the genesis document does not list its key",
+         "Do not trust the printed certificate." + (issuer.empty() ? "" : " " + issuer + ".")},
+        ExitCode::kVerificationFailed);
   if (!is_answered && office.empty())
-    return context.report({Reason::UNAVAILABLE, "CODE",
-                           "the genesis document does not list the key that signed this code, and no node confirmed "
-                           "the code. Check it again when a node responds."});
+    return context.report(
+        {Reason::UNAVAILABLE, "CODE",
+         "the genesis document does not list the key that signed this code, and no node confirmed the code",
+         "Check it again when a node responds."});
   json::object fields = signed_fields(*code, *genesis);
   const bool lacks_value = fields.contains("usd") && fields.at("usd").is_null();
   const bool has_false_seed = lacks_value && !code->seed.empty();
@@ -387,8 +385,8 @@ ExitCode check_printed_code(const Context& context, const std::vector<std::strin
     record_fields(std::move(fields)).print(context.out);
   }
   if (has_false_seed)
-    return context.report({Reason::PROOF_INVALID, "CODE",
-                           "the code's seed does not open the signed value. Do not trust the printed dollars."},
+    return context.report({Reason::PROOF_INVALID, "CODE", "the code's seed does not open the signed value",
+                           "Do not trust the printed dollars."},
                           ExitCode::kVerificationFailed);
   return is_missing || is_proposal ? ExitCode::kNotFound : ExitCode::kOk;
 }
@@ -396,7 +394,7 @@ ExitCode check_printed_code(const Context& context, const std::vector<std::strin
 ExitCode check_code_or_number(const Context& context, const std::string& text, const std::string& revision) {
   const std::vector<std::string> parts = absl::StrSplit(text.substr(text.rfind('#') + 1), '.');
   if (!revision.empty() && parts.size() > 1)
-    return context.report({Reason::BAD_REQUEST, "--revision", "a QR code states its own revision. Omit the option."},
+    return context.report({Reason::BAD_REQUEST, "--revision", "a QR code states its own revision", "Omit the option."},
                           ExitCode::kUsage);
   if (!revision.empty()) return check_revision(context, parts[0], revision);
   if (parts.size() == 2 && guidance::parse_revision(parts[1])) return check_revision(context, parts[0], parts[1]);

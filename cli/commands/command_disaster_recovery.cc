@@ -43,14 +43,14 @@ struct RecoveryArguments {
 
 Result<v1::RescueProposal> read_proposal(const std::string& file) {
   TRY_ASSIGN(auto content, read_file(file, kProposalBytesMax));
-  if (std::string wrong = describe_wrong_file(content, FileKind::kRecoveryProposal); !wrong.empty())
+  if (Explanation wrong = describe_wrong_file(content, FileKind::kRecoveryProposal); !wrong.empty())
     return fail(Reason::BAD_REQUEST, file, std::move(wrong));
   TRY_ASSIGN(const auto bytes, restore_binary_file(std::move(content), file));
   v1::RescueProposal proposal;
   if (const auto parsed = parse_strict(bytes, proposal, kRecoveryFileLimits); !parsed)
     return fail(Reason::BAD_REQUEST, file,
-                "this file is not a recovery proposal (" + parsed.error().message +
-                    "). Specify the file that `kimberlited recovery propose` wrote.");
+                "this file is not a recovery proposal (" + parsed.error().message.text() + ")",
+                "Specify the file that `kimberlited recovery propose` wrote.");
   return proposal;
 }
 
@@ -62,24 +62,23 @@ Result<void> sign_proposal(const Context& context, const RecoveryArguments& opti
   const auto voter = std::ranges::find(voters, party, &Validator::participant);
   if (voter == voters.end())
     return fail(Reason::BAD_REQUEST, "--as",
-                party +
-                    " has no validator in the epoch that is being recovered, so its signature would not count. Use "
-                    "--as to sign as a participant whose node was a validator just before this recovery.");
+                party + " has no validator in the epoch that is being recovered, so its signature would not count",
+                "Use --as to sign as a participant whose node was a validator just before this recovery.");
   if (plan.is_drill() && !options.dry_run)
-    return fail(Reason::BAD_REQUEST, "--as",
-                "this recovery proposal is from a drill and cannot be signed. Add --dry-run to check your root key "
-                "without signing.");
+    return fail(Reason::BAD_REQUEST, "--as", "this recovery proposal is from a drill and cannot be signed",
+                "Add --dry-run to check your root key without signing.");
   const auto index = static_cast<std::uint32_t>(voter - voters.begin());
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   TRY_ASSIGN(const auto root, wallet.root(party));
   if (proposal.rescue().roots(static_cast<int>(index)).public_key() != root.key->public_key().view())
     return fail(Reason::UNKNOWN_KEY, "--as",
-                "the root key in the home folder is not the root key that the ledger records for " + party +
-                    ". Use the home folder that contains the current root key.");
+                "the root key in the home folder is not the root key that the ledger records for " + party,
+                "Use the home folder that contains the current root key.");
   if (options.dry_run) return {};
   if (!options.yes && !context.options.json && on_terminal() &&
       !prompt_yes_no(context, "A signature cannot be withdrawn. Sign this recovery for " + party + "?"))
-    return fail(Reason::BAD_REQUEST, "", "you did not confirm, so nothing was signed. To sign, run the command again.");
+    return fail(Reason::BAD_REQUEST, "", "you did not confirm, so nothing was signed",
+                "To sign, run the command again.");
   TRY(record_signature(context.options.home, plan, party, options.superseded));
   const std::string payload = vote_payload(plan.last.chain_id, plan.last.epoch, plan.last.view, plan.block);
   auto& signatures = *proposal.mutable_signatures();

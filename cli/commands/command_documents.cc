@@ -46,14 +46,14 @@ std::filesystem::path download_path(const DocumentGetArguments& arguments, const
 
 Result<void> check_download_path(const std::filesystem::path& path, bool may_replace) {
   if (std::error_code status; !may_replace && std::filesystem::is_regular_file(path, status))
-    return fail(Reason::BAD_REQUEST, path.string(),
-                "the file already exists. Choose another name with --out, or add --replace to overwrite it.");
+    return fail(Reason::BAD_REQUEST, path.string(), "the file already exists",
+                "Choose another name with --out, or add --replace to overwrite it.");
   return check_copy_target(path, may_replace);
 }
 
 void print_downloaded(const Context& context, const v1::DocumentRecord& record, const std::filesystem::path& path,
                       bool is_link_proven) {
-  if (record.withdrawn_ms() != 0) context.err << "warning: " << describe_withdrawal(record) << '\n';
+  if (record.withdrawn_ms() != 0) context.err << "warning: " << describe_withdrawal(record) << ".\n";
   if (!is_link_proven)
     context.err << "warning: the node reports that this record cites the file, but no proof that you may read "
                    "confirms it.\n";
@@ -81,8 +81,8 @@ Result<void> get_document(const Context& context, const DocumentGetArguments& ar
   TRY(check_download_path(path, arguments.may_replace));
   auto downloaded = finder.download(found.records);
   if (!downloaded && best.withdrawn_ms() != 0)
-    return fail(Reason::DOCUMENT_WITHDRAWN, document_id_of(best).text(),
-                describe_withdrawal(best) + " Ask " + best.party() + " whether another document replaces it.");
+    return fail(Reason::DOCUMENT_WITHDRAWN, document_id_of(best).text(), describe_withdrawal(best),
+                "Ask " + best.party() + " whether another document replaces it.");
   TRY(downloaded);
   const auto& [source, file] = *downloaded;
   const bool is_public = best.audience() == v1::DOCUMENT_AUDIENCE_PUBLIC;
@@ -158,7 +158,7 @@ void print_file_check(std::ostream& out, const FileCheck& check) {
     }
     out << '\n';
     fields.print(out);
-    if (record.withdrawn_ms() != 0) out << describe_withdrawal(record) << '\n';
+    if (record.withdrawn_ms() != 0) out << describe_withdrawal(record) << ".\n";
     if (!record.review().empty()) out << describe_review_report(record) << '\n';
   }
 }

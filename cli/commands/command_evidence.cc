@@ -114,7 +114,7 @@ void collect_evidence(const Context& context, const NodeAddress& address, const 
   if (!chain) {
     ++all.unreachable;
     context.err << address.name << ' ' << describe_failure(chain.error().reason) << ": "
-                << printable(chain.error().message) << '\n';
+                << printable(chain.error().message.text()) << '\n';
     return;
   }
   if (auto walked = verify_epoch_chain(genesis, serialize_canonical(*chain)); !walked)
@@ -154,7 +154,7 @@ Result<void> report_proven(const Context& context, const ClientConfig& config, c
     const auto& refusal = verdict.refusal;
     if (refusal && refusal->reason != reason_name(Reason::KNOWN_EVIDENCE))
       return fail(reason_from_name(refusal->reason).value_or(Reason::BAD_REQUEST), "--report", refusal->message);
-    evidence.ledger = refusal ? refusal->message : "recorded in block " + std::to_string(verdict.height);
+    evidence.ledger = refusal ? refusal->message.text() : "recorded in block " + std::to_string(verdict.height);
   }
   return {};
 }
@@ -219,7 +219,7 @@ ExitCode show_evidence(const Context& context, const EvidenceArguments& argument
   for (const auto& address : config->nodes) collect_evidence(context, address, *genesis, all);
   for (auto& [bytes, evidence] : all.pairs) {
     if (const auto verified = check_evidence(evidence.pair, all.epochs, *genesis); !verified) {
-      evidence.fault = verified.error().message;
+      evidence.fault = verified.error().message.text();
       ++all.unproven;
     }
   }

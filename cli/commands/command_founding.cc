@@ -74,9 +74,8 @@ Result<std::string> parse_public_key_option(const std::string& option, const std
   const auto bytes = from_hex(digits);
   const auto key = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
   if (!key)
-    return fail(Reason::BAD_REQUEST, option,
-                "\"" + digits +
-                    "\" is not a public key. Specify the 64 hexadecimal digits that `kimberlite keys show` prints.");
+    return fail(Reason::BAD_REQUEST, option, "\"" + digits + "\" is not a public key",
+                "Specify the 64 hexadecimal digits that `kimberlite keys show` prints.");
   return std::string(key->view());
 }
 
@@ -109,8 +108,8 @@ Result<void> add_lot(const std::string& typed, const std::string& holder, v1::Ge
   const std::size_t second = typed.find(':', first + 1);
   const auto weight = parse_hundredths(second == std::string::npos ? "" : std::string_view(typed).substr(second + 1));
   if (!weight)
-    return fail(Reason::BAD_REQUEST, "--lot",
-                "\"" + typed + "\" is not a valid lot. Use the format LOT:ORIGIN:CARATS, such as OPEN-BW:BW:1000.00.");
+    return fail(Reason::BAD_REQUEST, "--lot", "\"" + typed + "\" is not a valid lot",
+                "Use the format LOT:ORIGIN:CARATS, such as OPEN-BW:BW:1000.00.");
   v1::GenesisLot& lot = *part.add_lots();
   lot.set_lot(typed.substr(0, first));
   lot.set_holder(holder);
@@ -163,8 +162,8 @@ Result<v1::Genesis> checked_offer(const OfferArguments& arguments, const PublicK
   const std::size_t signatures = 1 + (keys <= kOfferProofsMax ? keys : 0);
   if (format_genesis(part).size() + signatures * kOfferSignatureBytesMax + kOfferViewingKeyBytesMax > kNoteBytesMax)
     return fail(Reason::BAD_REQUEST, file,
-                "the offer would be larger than the limit of " + std::to_string(kNoteBytesMax) +
-                    " bytes. Register some of the traders later, or combine lots.");
+                "the offer would be larger than the limit of " + std::to_string(kNoteBytesMax) + " bytes",
+                "Register some of the traders later, or combine lots.");
   return part;
 }
 
@@ -178,13 +177,12 @@ Result<ProofsByKey> typed_offer_proofs(const std::vector<std::string>& values, c
     if (colon == std::string::npos || key == keys.end())
       return fail(Reason::BAD_REQUEST, "--proof",
                   "each proof must have the form KEY:SIGNATURE, where KEY is a public key that you gave with "
-                  "--node-key, --office or --trader. Check the public key.");
+                  "--node-key, --office or --trader",
+                  "Check the public key.");
     key->proof = from_hex(typed.substr(colon + 1)).value_or("");
     if (!is_proven(*key))
-      return fail(Reason::BAD_REQUEST, "--proof",
-                  absl::StrCat("the proof for ", key->description,
-                               " is not valid. Have the key's holder create it with `kimberlite keys prove` and the "
-                               "option --admission."));
+      return fail(Reason::BAD_REQUEST, "--proof", absl::StrCat("the proof for ", key->description, " is not valid"),
+                  "Have the key's holder create it with `kimberlite keys prove` and the option --admission.");
     proofs.emplace(key->public_key, Signature::from_bytes(key->proof).value());
   }
   return proofs;
@@ -216,7 +214,7 @@ ProofsByKey complete_offer_proofs(const Context& context, const v1::Genesis& par
 Result<void> write_offer(const Context& context, const OfferArguments& arguments, const std::string& file) {
   std::error_code status;
   if (std::filesystem::exists(file, status))
-    return fail(Reason::BAD_REQUEST, file, "this file already exists. Choose another file name with --out.");
+    return fail(Reason::BAD_REQUEST, file, "this file already exists", "Choose another file name with --out.");
   // Check with placeholder keys first, so that a rejected offer leaves no key files behind.
   const auto placeholder = [](const std::string& name) { return std::string(sha256(name).view()); };
   TRY_ASSIGN(const auto draft, checked_offer(arguments, placeholder, file));
@@ -394,7 +392,8 @@ Result<GenesisComparison> compare_genesis(const GenesisCheckArguments& arguments
     if (!found)
       return fail(found.error().reason, arguments.template_file,
                   "this template cannot be combined with the participants in the genesis document (" +
-                      found.error().message + "). Check that you specified the agreed template.");
+                      found.error().message.text() + ")",
+                  "Check that you specified the agreed template.");
     comparison.from_template = *std::move(found);
   }
   for (const FieldDifference& difference : comparison.from_template) comparison.fields.push_back(difference.path);
@@ -468,11 +467,11 @@ ExitCode check_document(const Context& context, const GenesisCheckArguments& arg
   }
   print_founding_warnings(context, warnings);
   if (comparison->problems.empty()) return ExitCode::kOk;
-  const std::string problems = "the check failed. " + absl::StrJoin(comparison->problems, ". ") + ".";
+  Explanation problems("the check failed", absl::StrJoin(comparison->problems, ". ") + ".");
   if (!comparison->contradicts)
     return context.report(Error{Reason::NOT_FOUND, arguments.file, problems}, ExitCode::kVerificationFailed);
-  return context.report(
-      Error{Reason::PROOF_INVALID, arguments.file, problems + " Do not start a node with this document."});
+  problems.add_remedy("Do not start a node with this document.");
+  return context.report(Error{Reason::PROOF_INVALID, arguments.file, problems});
 }
 
 void add_genesis_check(CLI::App& network, Context& context) {

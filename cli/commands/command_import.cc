@@ -39,8 +39,8 @@ Result<void> parse_line_range(const std::string& text, ImportOptions& options) {
   const auto first = dots == std::string::npos ? std::nullopt : number(text.substr(0, dots), 1);
   const auto last = dots == std::string::npos ? std::nullopt : number(text.substr(dots + 2), UINT64_MAX);
   if (!first || !last || *first > *last)
-    return fail(Reason::BAD_REQUEST, "--lines",
-                "\"" + text + "\" is not a valid range of lines. Use FIRST..LAST, FIRST.. or ..LAST, such as 10..20.");
+    return fail(Reason::BAD_REQUEST, "--lines", "\"" + text + "\" is not a valid range of lines",
+                "Use FIRST..LAST, FIRST.. or ..LAST, such as 10..20.");
   options.first_line = *first;
   options.last_line = *last;
   return {};
@@ -92,8 +92,8 @@ std::optional<Error> update_rules_version(const Context& context, registers::Rea
 
 Error open_questions_error(const std::string& place) {
   return {Reason::BAD_REQUEST, place,
-          "nothing was sent, because parts of the file are ambiguous or would not be imported. Answer the questions "
-          "above, then run the same command again. Add --check to see what will be signed."};
+          "nothing was sent, because parts of the file are ambiguous or would not be imported",
+          "Answer the questions above, then run the same command again. Add --check to see what will be signed."};
 }
 
 /// Returns true if every blocking question only asks whether to ignore a column. The rows can then be checked already.
@@ -118,19 +118,18 @@ Result<void> show_reading(const Context& context, const ImportArguments& argumen
   print_questions(reading, layouts.file(), context.err);
   TRY(layouts.save(reading));
   if (lacks_rows)
-    return fail(Reason::BAD_REQUEST, "file",
-                "the file has no rows to import, because all are skipped. Check that it is the right file.");
+    return fail(Reason::BAD_REQUEST, "file", "the file has no rows to import, because all are skipped",
+                "Check that it is the right file.");
   if (arguments.check_only && !context.options.json && only_asks_to_dismiss(reading)) return {};
   if (reading.has_blocking_questions()) return std::unexpected(open_questions_error(place));
   if (arguments.check_only || reading.is_reviewed) return {};
   if (on_terminal() && !context.options.json && arguments.file != kStandardInput)
-    return confirm_sending(context)
-               ? Result<void>()
-               : fail(Reason::BAD_REQUEST, place,
-                      "you did not confirm, so nothing was sent. To import the file, run the command again.");
-  return fail(Reason::BAD_REQUEST, place,
-              "nothing was sent, because the register's column layout is new. Review the interpretation of the columns "
-              "above, correct it in this file if necessary, then run the same command again.");
+    return confirm_sending(context) ? Result<void>()
+                                    : fail(Reason::BAD_REQUEST, place, "you did not confirm, so nothing was sent",
+                                           "To import the file, run the command again.");
+  return fail(Reason::BAD_REQUEST, place, "nothing was sent, because the register's column layout is new",
+              "Review the interpretation of the columns above, correct it in this file if necessary, then run the same "
+              "command again.");
 }
 
 ExitCode import_file(const Context& context, ImportArguments& arguments) {
@@ -138,8 +137,8 @@ ExitCode import_file(const Context& context, ImportArguments& arguments) {
   if (auto lines = parse_line_range(arguments.lines, arguments.options); !lines) return context.report(lines.error());
   std::error_code status;
   if (!arguments.failed.empty() && std::filesystem::exists(arguments.failed, status)) {
-    return context.report(Error{Reason::BAD_REQUEST, arguments.failed,
-                                "this file already exists. Choose another file name for --failed."});
+    return context.report(Error{Reason::BAD_REQUEST, arguments.failed, "this file already exists",
+                                "Choose another file name for --failed."});
   }
   auto bytes = arguments.file == kStandardInput ? read_standard_input() : read_file(arguments.file);
   if (!bytes) return context.report(bytes.error(), ExitCode::kUsage);

@@ -39,9 +39,8 @@ constexpr std::string_view kLostPassphraseWarning =
 /// Fails if `file` is a node key. A node starts unattended, so its key cannot have a passphrase.
 Result<void> check_not_node_key(const std::string& file) {
   if (std::filesystem::path(file).filename() != "node.key") return {};
-  return fail(Reason::BAD_REQUEST, file,
-              "a node key cannot have a passphrase, because the node must start unattended. To encrypt the key with "
-              "systemd instead, see manual/operations/keys.md.");
+  return fail(Reason::BAD_REQUEST, file, "a node key cannot have a passphrase, because the node must start unattended",
+              "To encrypt the key with systemd instead, see manual/operations/keys.md.");
 }
 
 ExitCode make_key(const Context& context, const std::string& file, bool with_passphrase) {
@@ -84,9 +83,10 @@ ExitCode make_viewing_key(const Context& context, const std::string& file) {
 
 ExitCode make_token_key_file(const Context& context, const std::string& file, const std::string& uri) {
   if (std::filesystem::path(file).filename() == "node.key")
-    return context.report(Error{Reason::BAD_REQUEST, file,
-                                "a node key cannot be stored on a hardware token, because the node signs its votes "
-                                "unattended. Create the key with `kimberlite keys new`."});
+    return context.report(
+        Error{Reason::BAD_REQUEST, file,
+              "a node key cannot be stored on a hardware token, because the node signs its votes unattended",
+              "Create the key with `kimberlite keys new`."});
   const auto tested = test_token_key(uri, file, context.err);
   if (!tested) return context.report(tested.error());
   const PublicKey& key = tested->public_key;
@@ -113,14 +113,14 @@ ExitCode change_passphrase(const Context& context, const std::string& file, bool
   if (const auto fits = protect ? check_not_node_key(file) : Result<void>(); !fits) return context.report(fits.error());
   if (is_viewing_key_file(file))
     return context.report(Error{Reason::BAD_REQUEST, file,
-                                "a viewing key cannot have a passphrase, because the node reads it unattended. Keep "
-                                "its copies on encrypted storage instead."});
+                                "a viewing key cannot have a passphrase, because the node reads it unattended",
+                                "Keep its copies on encrypted storage instead."});
   const auto key = load_key(file, context.err);
   if (!key) return context.report(key.error());
   if (!key->holds_secret())
     return context.report(Error{Reason::BAD_REQUEST, file,
-                                "this key is on a hardware token, which uses a PIN instead of a passphrase. Change the "
-                                "PIN with the token's own software."});
+                                "this key is on a hardware token, which uses a PIN instead of a passphrase",
+                                "Change the PIN with the token's own software."});
   std::optional<SecretText> passphrase;
   if (protect) {
     auto chosen = new_passphrase(file);
@@ -170,8 +170,8 @@ ExitCode show_keys(const Context& context, std::vector<std::string> files, bool 
   }
   if (files.empty())
     return context.report(Error{Reason::BAD_REQUEST, context.options.home + "/keys",
-                                "the home folder contains no key files. Specify another folder with --home, or create "
-                                "a key with `kimberlite keys new`."});
+                                "the home folder contains no key files",
+                                "Specify another folder with --home, or create a key with `kimberlite keys new`."});
   Table table({"file", "public key", "key digest"});
   json::array list;
   for (const auto& file : files) {
@@ -207,18 +207,19 @@ constexpr std::array kKeyUses{kRootKeyUse, kNodeKeyUse, kObserverKeyUse, kAssign
 Result<std::string> claim_to_prove(const Context& context, const KeyProofArguments& arguments) {
   const bool is_holder = std::ranges::find(kKeyUses, arguments.use) == kKeyUses.end();
   if (!is_party_code(arguments.party))
-    return fail(Reason::BAD_REQUEST, "--party",
-                "this is not the code of a party. Give the code in capital letters, such as BW.");
+    return fail(Reason::BAD_REQUEST, "--party", "this is not the code of a party",
+                "Give the code in capital letters, such as BW.");
   if (is_holder && !is_holder_code(arguments.use))
-    return fail(Reason::BAD_REQUEST, "--for",
-                "this is not a use of a key. Give root, node, observer or assigned, or the code of an office, a trader "
-                "or a delegate in capital letters, such as BW-AUTHORITY.");
+    return fail(Reason::BAD_REQUEST, "--for", "this is not a use of a key",
+                "Give root, node, observer or assigned, or the code of an office, a trader or a delegate in capital "
+                "letters, such as BW-AUTHORITY.");
   if (!is_holder || arguments.admission) return key_claim({}, arguments.party, arguments.use);
   auto genesis = load_home_genesis(context.options);
   if (genesis) return key_claim(genesis->chain_id.view(), arguments.party, arguments.use);
-  return fail(genesis.error().reason, genesis.error().field,
-              "a proof for `kimberlite key register` names the network, so it needs a valid genesis.json in the home "
-              "folder. Choose that folder with --home. If the key is for an offer or an admission, add --admission.");
+  return fail(
+      genesis.error().reason, genesis.error().field,
+      "a proof for `kimberlite key register` names the network, so it needs a valid genesis.json in the home folder",
+      "Choose that folder with --home. If the key is for an offer or an admission, add --admission.");
 }
 
 ExitCode prove_key(const Context& context, const KeyProofArguments& arguments) {

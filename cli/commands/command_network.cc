@@ -56,8 +56,8 @@ Result<NetworkTemplate> wanted_network(const NewOptions& options) {
     if (!day) return fail(day.error().reason, "--begin", day.error().message);
     if (options.clock != "replay")
       return fail(Reason::BAD_REQUEST, "--begin",
-                  "only a replay network (a test network with a simulated clock) can have a start date. Add --clock "
-                  "replay, or remove --begin.");
+                  "only a replay network (a test network with a simulated clock) can have a start date",
+                  "Add --clock replay, or remove --begin.");
     return simple_network(options.nodes, options.clock, TimeMs{*day * kDayMs});
   }
   TRY_ASSIGN(auto text, read_file(options.template_file));

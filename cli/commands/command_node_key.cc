@@ -62,8 +62,8 @@ Result<PublicKey> plain_key_in(const Context& context, const std::filesystem::pa
   TRY_ASSIGN(const auto stored, read_stored_key(file, context.err));
   if (!stored.needs_unlocking()) return std::get<SecretKey>(stored.key).public_key();
   return fail(Reason::BAD_REQUEST, file.string(),
-              "this key has a passphrase or is on a hardware token, so it is not a node key. Specify the file that is "
-              "set as key_file in the node's configuration.");
+              "this key has a passphrase or is on a hardware token, so it is not a node key",
+              "Specify the file that is set as key_file in the node's configuration.");
 }
 
 /// Fails unless the key file, whose key is in `old`, holds the participant's current node key. Set `resumed` if an
@@ -84,11 +84,10 @@ Result<void> check_is_node_key(RemoteState& state, const ledger::VotingSet& set,
   std::string held = "a key that is not on the ledger";
   if (registered && kind != nullptr)
     held = (record.revoked_ms() != 0 ? "a revoked " : "the ") + value_name(*kind) + " key of " + record.party();
-  return fail(
-      Reason::BAD_REQUEST, file,
-      "this file contains " + held + ", not the current node key of " + old.participant +
-          ". Nothing was changed. Specify the file that is set as key_file in the node's configuration. If the node "
-          "key is lost, use `kimberlite node register` and `kimberlite node ready`.");
+  return fail(Reason::BAD_REQUEST, file,
+              "this file contains " + held + ", not the current node key of " + old.participant,
+              "Nothing was changed. Specify the file that is set as key_file in the node's configuration. If the node "
+              "key is lost, use `kimberlite node register` and `kimberlite node ready`.");
 }
 
 /// Prints a warning if the key change would halt the network until this node restarts. In that case a user at a
@@ -101,9 +100,8 @@ Result<void> confirm_if_network_stops(const Context& context, const ClientConfig
   if (!warning) return {};
   context.err << "warning: " << *warning << '\n';
   if (yes || context.options.json || !on_terminal() || confirm_sending(context)) return {};
-  return fail(Reason::BAD_REQUEST, "node replace",
-              "you did not confirm, so nothing was sent. To replace the node key, run the command again when more "
-              "validators are online.");
+  return fail(Reason::BAD_REQUEST, "node replace", "you did not confirm, so nothing was sent",
+              "To replace the node key, run the command again when more validators are online.");
 }
 
 /// Waits until every online validator has reached the current final height. Until then the old key's votes are needed.
@@ -121,9 +119,8 @@ Result<void> wait_final_everywhere(const Context& context, const ClientConfig& c
     if (late.empty()) return {};
     std::this_thread::sleep_for(kFinalityPollInterval);
   }
-  return fail(Reason::UNAVAILABLE, "node replace",
-              "these validators have not finalized the key change yet:" + late +
-                  ". The node still uses its old key. Leave it running, and run the same command again.");
+  return fail(Reason::UNAVAILABLE, "node replace", "these validators have not finalized the key change yet:" + late,
+              "The node still uses its old key. Leave it running, and run the same command again.");
 }
 
 /// Gives `file` the same owner and permissions as the file `model`. Returns false on failure.
@@ -139,18 +136,17 @@ Result<std::string> install_new_key(const Context& context, const std::filesyste
                                     const std::filesystem::path& file, const PublicKey& old_key) {
   TRY_ASSIGN(const auto key, load_key(file, context.err));
   if (key.public_key() != old_key)
-    return fail(Reason::BAD_REQUEST, file.string(),
-                "the file changed while the command was running, so it was not overwritten. The new key is in " +
-                    next.string() + ". Restore the old key to the file, then run the command again.");
+    return fail(
+        Reason::BAD_REQUEST, file.string(), "the file changed while the command was running, so it was not overwritten",
+        "The new key is in " + next.string() + ". Restore the old key to the file, then run the command again.");
   std::string backup = file.string() + ".replaced-" + old_key.hex().substr(0, kBackupNameDigits);
   // An interrupted run may have written the backup already.
   if (const auto kept = plain_key_in(context, backup); !kept || *kept != old_key) TRY(save_new_key(backup, key));
   if (copy_owner_and_mode(file, backup) && copy_owner_and_mode(file, next) && sync_to_disk(next) &&
       move_file(next, file, IfExists::kReplace))
     return backup;
-  return fail(Reason::STORE_IO, file.string(),
-              "cannot replace this file with the new key in " + next.string() +
-                  ". Run the command again as the owner of the file, or as root.");
+  return fail(Reason::STORE_IO, file.string(), "cannot replace this file with the new key in " + next.string(),
+              "Run the command again as the owner of the file, or as root.");
 }
 
 /// Registers the key in the file `next` on the ledger, and makes it the participant's validator key.
@@ -168,8 +164,8 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
   std::error_code status;
   const std::filesystem::path file = std::filesystem::canonical(arguments.file, status);
   if (status)
-    return fail(Reason::NOT_FOUND, arguments.file,
-                "the key file does not exist. Specify the file that is set as key_file in the node's configuration.");
+    return fail(Reason::NOT_FOUND, arguments.file, "the key file does not exist",
+                "Specify the file that is set as key_file in the node's configuration.");
   TRY_ASSIGN(const auto old_key, plain_key_in(context, file));
   const std::string next = file.string() + ".next";
   const bool has_next = std::filesystem::exists(next, status);
@@ -184,9 +180,8 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
   TRY(check_is_node_key(state, set, {arguments.party, old_key}, resumed, arguments.file));
   if (new_key == old_key || (!resumed && set.validators.index_of(new_key)))
     return fail(Reason::BAD_REQUEST, next,
-                "the command uses this file for the new key, but the file contains a key that is already in use. "
-                "Move the file elsewhere, then "
-                "run the command again.");
+                "the command uses this file for the new key, but the file contains a key that is already in use",
+                "Move the file elsewhere, then run the command again.");
   if (!resumed) {
     const ValidatorChange change{set.validators, guidance::with_replaced_key(set.validators, fresh)};
     TRY(confirm_if_network_stops(context, config, change, arguments.yes));

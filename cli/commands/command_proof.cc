@@ -57,17 +57,21 @@ struct VerifyOptions {
 ExitCode report_invalid_proof(const Context& context, const std::string& file, const Error& error,
                               const json::object& details = {}) {
   if (context.options.json) {
-    json::object rejection{
-        {"verified", false}, {"link", error.field}, {"reason", reason_name(error.reason)}, {"message", error.message}};
+    json::object rejection{{"verified", false},
+                           {"link", error.field},
+                           {"reason", reason_name(error.reason)},
+                           {"message", error.message.text()}};
     for (const auto& detail : details) rejection[detail.key()] = detail.value();
     context.out << rejection << '\n';
   }
   // Most general remedies are for the signer of an event, and do not help the holder of a proof.
-  const bool has_fix =
-      error.message.ends_with('.') || error.reason == Reason::PROOF_TRUNCATED || error.reason == Reason::UNKNOWN_FIELD;
-  return context.report(Error{error.reason, file + (error.field.empty() ? "" : " (field " + error.field + ")"),
-                              error.message + (has_fix ? "" : ". Do not trust this proof. Get a new one from a node.")},
-                        ExitCode::kVerificationFailed);
+  const bool has_fix = error.message.has_own_remedy() || error.reason == Reason::PROOF_TRUNCATED ||
+                       error.reason == Reason::UNKNOWN_FIELD;
+  Explanation message = error.message;
+  if (!has_fix) message.add_remedy("Do not trust this proof. Get a new one from a node.");
+  return context.report(
+      Error{error.reason, file + (error.field.empty() ? "" : " (field " + error.field + ")"), message},
+      ExitCode::kVerificationFailed);
 }
 
 /// Returns the path of the home folder's genesis document, which need not exist.
@@ -174,8 +178,8 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   if (!proof) return context.report(proof.error());
   if (proof->key() != *key) {
     return context.report(Error{Reason::PROOF_INVALID, "key",
-                                "the node returned a proof for " + proof->key() + " instead of " + *key +
-                                    ". Do not trust this node. Choose another one with --node."});
+                                "the node returned a proof for " + proof->key() + " instead of " + *key,
+                                "Do not trust this node. Choose another one with --node."});
   }
   const std::string bytes = proof_without_outside_signatures(serialize_canonical(*proof), *genesis);
   const std::string file = options.out.empty() ? default_file(*key) : options.out;
@@ -195,8 +199,8 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
 ExitCode prove_custody(const Context& context, const ProveOptions& options) {
   const auto key = state_key_of(spelling_in_tables(context, options.key));
   if (!key || !key->starts_with(kProvenCertificate))
-    return context.report(Error{Reason::BAD_REQUEST, "NUMBER",
-                                "only a certificate has a chain of custody. Give its number, such as BW-0002601."},
+    return context.report(Error{Reason::BAD_REQUEST, "NUMBER", "only a certificate has a chain of custody",
+                                "Give its number, such as BW-0002601."},
                           ExitCode::kUsage);
   const std::string number = key->substr(kProvenCertificate.size());
   const auto bytes = fetch_evidence(context, number, !options.no_related);
@@ -205,8 +209,8 @@ ExitCode prove_custody(const Context& context, const ProveOptions& options) {
   const std::string id = evidence ? evidence->proven.key.substr(kProvenCertificate.size()) : number;
   if (id != number && printed_number_of(id) != number)
     return context.report(Error{Reason::PROOF_INVALID, "key",
-                                "the node returned the evidence for " + id + " instead of " + number +
-                                    ". Do not trust this node. Choose another one with --node."});
+                                "the node returned the evidence for " + id + " instead of " + number,
+                                "Do not trust this node. Choose another one with --node."});
   const std::string file = options.out.empty() ? id + std::string(custody::kEvidenceExtension) : options.out;
   const ExitCode checked = report_verified_file(context, evidence, {file}, trusted_network(context, {}));
   return checked == ExitCode::kOk ? write_proof(context, file, *bytes) : checked;
@@ -217,7 +221,8 @@ ExitCode verify_fork_evidence(const Context& context, const VerifyOptions& optio
   const auto proven = verify_fork_file(bytes);
   if (!proven) {
     Error error = proven.error();
-    if (!error.message.ends_with('.')) error.message += ". This file proves no fork. Ask its sender for the original.";
+    if (!error.message.has_own_remedy())
+      error.message.add_remedy("This file proves no fork. Ask its sender for the original.");
     return report_invalid_proof(context, options.file, error);
   }
   const auto trusted_by = compare_network(proven->genesis, trusted_network(context, options.log));
@@ -226,7 +231,7 @@ ExitCode verify_fork_evidence(const Context& context, const VerifyOptions& optio
   if (!context.options.json) print_fork_summary(context.out, *proven, *trusted_by);
   return report_invalid_proof(context, options.file,
                               {Reason::LOG_INCONSISTENT, "",
-                               "this file proves a fork, and nothing about any certificate. Send it to the Chair."},
+                               "this file proves a fork, and nothing about any certificate", "Send it to the Chair."},
                               {{"fork", fork_summary_to_json(*proven, *trusted_by)}});
 }
 
@@ -234,8 +239,8 @@ ExitCode verify_fork_evidence(const Context& context, const VerifyOptions& optio
 Result<GenesisDocument> genesis_for_proof(const Context& context, const LogLocation& log) {
   if (!log.fingerprint.empty() && log.tiles.empty())
     return fail(Reason::BAD_REQUEST, "--fingerprint",
-                "the proof of a single record lacks the genesis document that a fingerprint identifies. Add --tiles to "
-                "fetch that document from a node or mirror, or use --genesis instead.");
+                "the proof of a single record lacks the genesis document that a fingerprint identifies",
+                "Add --tiles to fetch that document from a node or mirror, or use --genesis instead.");
   if (!log.genesis.empty()) return load_genesis(log.genesis);
   return log.fingerprint.empty() ? load_genesis(home_genesis_file(context)) : open_trusted_genesis(context, log);
 }
@@ -248,7 +253,7 @@ ExitCode verify(const Context& context, const VerifyOptions& options) {
   if (is_fork_file(*bytes)) return verify_fork_evidence(context, options, *bytes);
   const auto genesis = genesis_for_proof(context, options.log);
   // A wrong kind of file gets the reason and the exit code that any other file gets with these options.
-  const std::string wrong = describe_wrong_file(*bytes, FileKind::kProof);
+  const Explanation wrong = describe_wrong_file(*bytes, FileKind::kProof);
   if (!genesis) {
     const Error error = wrong.empty() ? genesis.error() : Error{genesis.error().reason, options.file, wrong};
     const bool is_from_log = !options.log.fingerprint.empty() && options.log.genesis.empty();

@@ -160,15 +160,12 @@ Error missing_record_error(const Context& context, const ClientConfig& config, c
   const v1::PaperVerdict verdict = assessment ? assessment->verdict : v1::PAPER_VERDICT_UNSPECIFIED;
   const std::string explanation = assessment ? guidance::fill_placeholders(assessment->text, *assessment) : "";
   if (verdict == v1::PAPER_VERDICT_CANNOT_TELL)
-    return {Reason::UNAVAILABLE, key,
-            explanation +
-                " The certificate may be newer than its data. Try again later, or choose another node with "
-                "--node."};
+    return {Reason::UNAVAILABLE, key, explanation + " The certificate may be newer than its data",
+            "Try again later, or choose another node with --node."};
   const bool is_unconnected = verdict == v1::PAPER_VERDICT_NOT_CONNECTED;
   const std::string issuer = assessment ? describe_issuer_contact(*assessment) : "";
-  return {Reason::NOT_FOUND, key,
-          "the ledger has no such record as of block " + std::to_string(height) + ". " +
-              (is_unconnected || verdict == v1::PAPER_VERDICT_NOT_CLEARED ? explanation + " " : "") +
+  return {Reason::NOT_FOUND, key, "the ledger has no such record as of block " + std::to_string(height),
+          (is_unconnected || verdict == v1::PAPER_VERDICT_NOT_CLEARED ? explanation + " " : "") +
               unknown_certificate_advice(context, config, key, is_unconnected) +
               (issuer.empty() ? "" : " " + issuer + ".")};
 }
@@ -212,9 +209,9 @@ Result<std::string> recorded_technical_key(const Context& context, const ClientC
     return true;
   });
   if (keys.size() <= 1) return keys.empty() ? key : keys.front();
-  return fail(
-      Reason::BAD_REQUEST, key,
-      "several exporters have recorded this number (" + absl::StrJoin(keys, ", ") + "). Give one of these keys.");
+  return fail(Reason::BAD_REQUEST, key,
+              "several exporters have recorded this number (" + absl::StrJoin(keys, ", ") + ")",
+              "Give one of these keys.");
 }
 
 void add_all_notes(const std::vector<std::string>& notes, const Assessment& assessment, json::object& response) {
@@ -343,8 +340,8 @@ Result<void> check_participant(const Context& context, const ClientConfig& confi
   TRY_ASSIGN(const auto value,
              call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(key); }));
   return value.found() ? Result<void>()
-                       : fail(Reason::NOT_FOUND, code,
-                              "no participant has this code. Run `kimberlite list participants` to see all codes.");
+                       : fail(Reason::NOT_FOUND, code, "no participant has this code",
+                              "Run `kimberlite list participants` to see all codes.");
 }
 
 /// Calls `each` for the certificates that match the filters. Finds them with a table query and fetches them one by one,
@@ -395,9 +392,9 @@ ExitCode list(const Context& context, const ListOptions& options) {
   const RecordList& wanted = list_named(options.kind);
   const bool has_filter = !(options.state.empty() && options.exporter.empty() && options.importer.empty());
   if (options.kind != kCertificateList && has_filter) {
-    return context.report(
-        Error{Reason::BAD_REQUEST, options.kind,
-              "--state, --exporter and --importer apply only to certificates. Remove these options."});
+    return context.report(Error{Reason::BAD_REQUEST, options.kind,
+                                "--state, --exporter and --importer apply only to certificates",
+                                "Remove these options."});
   }
   for (const std::string* code : {&options.exporter, &options.importer})
     if (auto known = check_participant(context, *config, *code); !known) return context.report(known.error());
@@ -486,9 +483,8 @@ Result<v1::GetEnvelopeResponse> find_envelope(const ClientConfig& config, std::i
 ExitCode show_envelope_outcome(const Context& context, const std::string& id_text) {
   const auto id = Digest::from_hex(id_text);
   if (!id)
-    return context.report(Error{Reason::BAD_REQUEST, "ID",
-                                "this is not an envelope id. Specify the 64 hexadecimal digits that were printed when "
-                                "the event was submitted."});
+    return context.report(Error{Reason::BAD_REQUEST, "ID", "this is not an envelope id",
+                                "Specify the 64 hexadecimal digits that were printed when the event was submitted."});
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
   const auto response = find_envelope(*config, context.timeout_ms(), *id);

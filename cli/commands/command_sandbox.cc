@@ -65,8 +65,8 @@ Result<void> check_sandbox_rules(const GlobalOptions& home, std::uint32_t rules)
   const std::uint32_t existing = starting_rules_version(*document.genesis);
   if (existing == rules) return {};
   return fail(Reason::BAD_REQUEST, "--rules",
-              "the sandbox in " + home.home + " was created under rules version " + std::to_string(existing) +
-                  ". Omit --rules to resume it, or choose another folder with --out.");
+              "the sandbox in " + home.home + " was created under rules version " + std::to_string(existing),
+              "Omit --rules to resume it, or choose another folder with --out.");
 }
 
 /// Fails if the existing sandbox in `home` was created without --unconnected.
@@ -74,9 +74,8 @@ Result<void> check_sandbox_lists_unconnected(const GlobalOptions& home) {
   TRY_ASSIGN(const auto document, load_home_genesis(home));
   if (std::ranges::any_of(document.genesis->participants(), &v1::GenesisParticipant::unconnected)) return {};
   return fail(Reason::BAD_REQUEST, "--unconnected",
-              "the sandbox in " + home.home +
-                  " was created without unconnected participants. Omit --unconnected to resume it, or choose another "
-                  "folder with --out.");
+              "the sandbox in " + home.home + " was created without unconnected participants",
+              "Omit --unconnected to resume it, or choose another folder with --out.");
 }
 
 /// Fails if the existing sandbox in `home` has plaintext values.
@@ -84,9 +83,8 @@ Result<void> check_sandbox_is_confidential(const GlobalOptions& home) {
   TRY_ASSIGN(const auto document, load_home_genesis(home));
   if (has_confidential_values(*document.genesis)) return {};
   return fail(Reason::BAD_REQUEST, "--confidential",
-              "the sandbox in " + home.home +
-                  " was created with plaintext values. Omit --confidential to resume it, or choose another folder with "
-                  "--out.");
+              "the sandbox in " + home.home + " was created with plaintext values",
+              "Omit --confidential to resume it, or choose another folder with --out.");
 }
 
 bool sandbox_has_sample(const std::filesystem::path& folder) {
@@ -98,7 +96,8 @@ Result<void> check_rules_allow_sample(std::uint32_t rules) {
   if (has_feature(rules, RulesFeature::kCorrections)) return {};
   return fail(Reason::BAD_REQUEST, "--sample",
               "the sample needs rules version " + std::to_string(first_version_with(RulesFeature::kCorrections)) +
-                  " or later, but --rules is " + std::to_string(rules) + ". Omit --rules, or omit --sample.");
+                  " or later, but --rules is " + std::to_string(rules),
+              "Omit --rules, or omit --sample.");
 }
 
 /// Returns the client configuration of the network in `folder`. Creates the network if it does not exist.
@@ -111,10 +110,8 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const San
     if (sandbox.unconnected) TRY(check_sandbox_lists_unconnected(options));
     if (sandbox.confidential) TRY(check_sandbox_is_confidential(options));
     if (sandbox.sample && !sandbox_has_sample(folder))
-      return fail(Reason::BAD_REQUEST, "--sample",
-                  "the sandbox in " + options.home +
-                      " was created without the sample. Omit --sample to resume it, or choose another folder with "
-                      "--out.");
+      return fail(Reason::BAD_REQUEST, "--sample", "the sandbox in " + options.home + " was created without the sample",
+                  "Omit --sample to resume it, or choose another folder with --out.");
     return load_client_config(options, false);
   }
   NetworkTemplate wanted = simple_network(kSandboxNodes, "wall");
@@ -141,9 +138,8 @@ Result<bool> wait_ready(const std::filesystem::path& folder, const ClientConfig&
       if (ready) ready = http.get("/v1/participants?limit=1");
       if (ready) ready = http.get("/v1/status");
       if (ready && !ready->contains(document.chain_id.hex()))
-        return fail(
-            Reason::UNAVAILABLE, "sandbox",
-            "a node of another network is using " + node.http + ". Stop that network, and run this command again.");
+        return fail(Reason::UNAVAILABLE, "sandbox", "a node of another network is using " + node.http,
+                    "Stop that network, and run this command again.");
       if (ready) break;
       TRY(processes.check());
       if (std::chrono::steady_clock::now() > until) return std::unexpected(ready.error());

@@ -194,8 +194,8 @@ void print_status_table(const Context& context, const std::vector<NodeStatusResp
     if (!response.status) {
       const Error& why = response.status.error();
       const bool responds = why.reason != Reason::UNAVAILABLE;
-      table.add(
-          {response.address.name, "", "", "", "", "", "", "", "", (responds ? "" : "not responding: ") + why.message});
+      table.add({response.address.name, "", "", "", "", "", "", "", "",
+                 (responds ? "" : "not responding: ") + why.message.text()});
       continue;
     }
     const auto& status = *response.status;
@@ -295,8 +295,8 @@ ExitCode show_status(const Context& context) {
   } else if (responding > 0 || responses.size() > 1) {
     print_status_table(context, responses);
     if (responding == 0)
-      return context.report(Error{responses.front().status.error().reason, "node",
-                                  "no node reported its status. The table gives the cause for each node."});
+      return context.report(Error{responses.front().status.error().reason, "node", "no node reported its status",
+                                  "The table gives the cause for each node."});
   }
   if (responding == 0) return context.report(responses.front().status.error());
   if (responding < std::ssize(responses)) return ExitCode::kPartlyDone;

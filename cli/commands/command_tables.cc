@@ -176,9 +176,8 @@ Result<void> check_certificate_visible(const Context& context, const TableOption
   if (const TypedNumber typed = parse_typed_id(options.subject);
       typed.number.empty() && typed.suggestion.empty() && is_holder_code(options.subject))
     return fail(Reason::MALFORMED_NUMBER, "number",
-                options.subject +
-                    " is not a certificate number, such as BW-0002601. If it is a declared lot, list its re-exports "
-                    "with `kimberlite query certificates_sources number=" +
+                options.subject + " is not a certificate number, such as BW-0002601",
+                "If it is a declared lot, list its re-exports with `kimberlite query certificates_sources number=" +
                     options.subject + "`.");
   Query query;
   query.table = tables::kCheck;
@@ -187,9 +186,8 @@ Result<void> check_certificate_visible(const Context& context, const TableOption
   const auto state = std::ranges::find(checked.columns, "state");
   if (state == checked.columns.end() || checked.rows.empty()) return {};
   if (checked.rows.front().at(state - checked.columns.begin()).text.empty()) return {};
-  return fail(Reason::NOT_A_PARTICIPANT, options.subject,
-              "this certificate exists, but you are not allowed to read it. Use --read-as to select the key of a "
-              "participant, or of a trader named on the certificate.");
+  return fail(Reason::NOT_A_PARTICIPANT, options.subject, "this certificate exists, but you are not allowed to read it",
+              "Use --read-as to select the key of a participant, or of a trader named on the certificate.");
 }
 
 /// Returns the id of the recorded certificate that has the printed number `options.subject`. Returns the subject itself
@@ -376,7 +374,7 @@ void print_chain_concerns(const Context& context, const TableOptions& options) {
   }
   const auto concerns = ChainConcerns::from_node(context, options.subject);
   if (concerns) return concerns->print(context.out);
-  context.out << "Concerns were not checked: " << printable(concerns.error().message) << "\n\n";
+  context.out << "Concerns were not checked: " << printable(concerns.error().message.text()) << "\n\n";
 }
 
 /// Prints the text output of `trace`. The first page of each table comes after the concerns. That of the steps is

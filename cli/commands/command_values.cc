@@ -80,10 +80,10 @@ Result<std::set<std::string>> filtered_certificates(const Context& context, cons
                                                     const ValueExportArguments& arguments, ValueReader& reader) {
   TRY_ASSIGN(const auto first, day_option("--from", arguments.from, std::numeric_limits<std::int32_t>::min()));
   TRY_ASSIGN(const auto last, day_option("--to", arguments.to, std::numeric_limits<std::int32_t>::max()));
-  if (first > last) return fail(Reason::BAD_DATES, "--from", "the first day is after the last day. Exchange them.");
+  if (first > last) return fail(Reason::BAD_DATES, "--from", "the first day is after the last day", "Exchange them.");
   if (!arguments.partner.empty() && !is_participant_code(arguments.partner))
-    return fail(Reason::BAD_REQUEST, "--partner",
-                "this is not a participant's code. Give two capital letters, such as IN.");
+    return fail(Reason::BAD_REQUEST, "--partner", "this is not a participant's code",
+                "Give two capital letters, such as IN.");
   std::set<std::string> ids;
   const auto passes_filters = [&](const std::string& bytes, v1::CertificateRecord& record) {
     return record.ParseFromString(bytes) && record.issue_day() >= first && record.issue_day() <= last &&
@@ -115,7 +115,7 @@ Result<std::set<std::string>> named_certificates(const Context& context, const C
     const std::string number = key.starts_with(prefix) ? key.substr(prefix.size()) : key;
     TRY_ASSIGN(const auto records, state.read([&](const StateReader& all) { return certificates_named(all, number); }));
     if (records.empty())
-      return fail(Reason::NOT_FOUND, typed, "the ledger has no certificate with this number. Check the number.");
+      return fail(Reason::NOT_FOUND, typed, "the ledger has no certificate with this number", "Check the number.");
     const v1::CertificateRecord* meant = obvious_record(records);
     if (meant == nullptr) return std::unexpected(ambiguous_number(number, records));
     ids.insert(meant->number());
@@ -126,7 +126,8 @@ Result<std::set<std::string>> named_certificates(const Context& context, const C
 std::unexpected<Error> export_too_large() {
   return fail(Reason::BAD_REQUEST, "--out",
               absl::StrCat("an export may have at most ", kValueExportBytesMax, " bytes and ", kValueExportEntriesMax,
-                           " values. Export shorter periods with --from and --to."));
+                           " values"),
+              "Export shorter periods with --from and --to.");
 }
 
 /// Adds the proof of a certificate or a correction, and the seeds of `values`, unless none of them opens. `id` is that
@@ -140,8 +141,8 @@ Result<void> collect_record(const std::string& id, const Record& record,
     const ValueAccess access = reader.access_to(record, *value);
     if (access == ValueAccess::kNodeUnavailable)
       return fail(Reason::UNAVAILABLE, id,
-                  "your own node does not respond, and the home folder has no viewing key for this certificate. Start "
-                  "the node, or give the keys with --viewing-keys.");
+                  "your own node does not respond, and the home folder has no viewing key for this certificate",
+                  "Start the node, or give the keys with --viewing-keys.");
     const auto opened = access == ValueAccess::kOpens ? reader.opener()(*value) : std::nullopt;
     if (opened) collected.seeds.emplace(value->commitment(), opened->seed);
     opens_any = opens_any || opened.has_value();
@@ -169,7 +170,7 @@ Result<void> collect_corrections(const Context& context, const ClientConfig& con
     v1::CorrectionRecord correction;
     if (!proven->value || !correction.ParseFromString(*proven->value) ||
         correction.state() != v1::CORRECTION_STATE_APPLIED)
-      return fail(Reason::UNAVAILABLE, id, "the node cannot prove this correction yet. Run the command again.");
+      return fail(Reason::UNAVAILABLE, id, "the node cannot prove this correction yet", "Run the command again.");
     if (arguments.is_with_partner(correction.before().certificate()))
       TRY(collect_record(correction.about(), correction, replaced_values(correction), std::move(proven->proof), reader,
                          collected));
@@ -180,14 +181,14 @@ Result<void> collect_corrections(const Context& context, const ClientConfig& con
 
 Result<CollectedValues> collect_values(const Context& context, const ValueExportArguments& arguments) {
   if (arguments.numbers.empty() != arguments.has_filter())
-    return fail(Reason::BAD_REQUEST, "NUMBER",
-                "choose the certificates in one way. Give their numbers, or else --partner, --from, --to or --all.");
+    return fail(Reason::BAD_REQUEST, "NUMBER", "choose the certificates in one way",
+                "Give their numbers, or else --partner, --from, --to or --all.");
   if (std::error_code status; std::filesystem::exists(arguments.out, status))
-    return fail(Reason::BAD_REQUEST, arguments.out, "this file already exists. Choose another file name with --out.");
+    return fail(Reason::BAD_REQUEST, arguments.out, "this file already exists", "Choose another file name with --out.");
   TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
   if (!has_confidential_values(genesis))
     return fail(Reason::NOT_CONFIDENTIAL, "values export",
-                "this network has plaintext values, so a proof already shows them. Use `kimberlite prove`.");
+                "this network has plaintext values, so a proof already shows them", "Use `kimberlite prove`.");
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   TRY_ASSIGN(auto reader, ValueReader::create(context.options, config, &genesis));
   TRY_ASSIGN(const auto ids, arguments.has_filter() ? filtered_certificates(context, config, arguments, reader)
@@ -202,7 +203,7 @@ Result<CollectedValues> collect_values(const Context& context, const ValueExport
     const std::string id = key.substr(prefix.size());
     v1::CertificateRecord record;
     if (!proven.value || !record.ParseFromString(*proven.value))
-      added = fail(Reason::UNAVAILABLE, id, "the node cannot prove this certificate yet. Run the command again.");
+      added = fail(Reason::UNAVAILABLE, id, "the node cannot prove this certificate yet", "Run the command again.");
     else if (arguments.is_with_partner(record))
       added = collect_record(id, record, values_of(record), std::move(proven.proof), reader, collected);
     if (!record.last_correction().empty()) last_corrections.push_back(record.last_correction());
@@ -215,15 +216,14 @@ Result<CollectedValues> collect_values(const Context& context, const ValueExport
   for (const std::string& id : ids)
     if (!arguments.has_filter() && !collected.numbers.contains(id) && !collected.incomplete.contains(id))
       return fail(Reason::BAD_REQUEST, id,
-                  "the values of this certificate are confidential, and are not encrypted to you. Ask its exporter or "
-                  "its importer for an export.");
+                  "the values of this certificate are confidential, and are not encrypted to you",
+                  "Ask its exporter or its importer for an export.");
   if (collected.numbers.empty() && collected.incomplete.empty())
-    return fail(Reason::NOT_FOUND, "values export",
-                "no certificate whose values you can read matches the options. Check them, and --read-as.");
+    return fail(Reason::NOT_FOUND, "values export", "no certificate whose values you can read matches the options",
+                "Check them, and --read-as.");
   if (collected.proofs.empty())
-    return fail(Reason::BAD_REQUEST, "values export",
-                "none of your viewing keys opens these values. Restore the missing keys from a backup, or ask your "
-                "partner for an export.");
+    return fail(Reason::BAD_REQUEST, "values export", "none of your viewing keys opens these values",
+                "Restore the missing keys from a backup, or ask your partner for an export.");
   return collected;
 }
 
@@ -368,11 +368,11 @@ ExitCode check_values(const Context& context, const ValueCheckArguments& argumen
   if (!certificates) {
     Error error = certificates.error();
     if (content) error.field = absl::StrCat(arguments.file, " (field ", error.field, ")");
-    if (!error.message.ends_with('.')) error.message += ". Do not trust this export. Ask for a new one.";
+    if (!error.message.has_own_remedy()) error.message.add_remedy("Do not trust this export. Ask for a new one.");
     if (context.options.json)
       context.out << json::object{{"verified", false},
                                   {"reason", reason_name(error.reason)},
-                                  {"message", error.message}}
+                                  {"message", error.message.text()}}
                   << '\n';
     return context.report(error, ExitCode::kVerificationFailed);
   }

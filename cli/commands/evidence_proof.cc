@@ -12,8 +12,8 @@ namespace kimberlite::cli {
 
 namespace {
 
-std::unexpected<Error> invalid(std::string field, std::string why) {
-  return fail(Reason::PROOF_INVALID, std::move(field), std::move(why));
+std::unexpected<Error> invalid(std::string_view field, const std::string& cause) {
+  return fail(Reason::PROOF_INVALID, field, cause);
 }
 
 bool is_validator_key(const ValidatorSet& set, const PublicKey& key, const std::string& participant) {

@@ -117,8 +117,8 @@ Result<ChainConcerns> ChainConcerns::from_node(const Context& context, const std
     try {
       for (const boost::json::value& record : response.at("records").as_array()) chain.add(record.as_object());
     } catch (const std::exception&) {
-      return fail(Reason::MALFORMED, "concerns",
-                  "the node's list of concerns is damaged. Choose another node with --node.");
+      return fail(Reason::MALFORMED, "concerns", "the node's list of concerns is damaged",
+                  "Choose another node with --node.");
     }
   }
   // An inherited concern stays only if it comes from a source of these goods that the reader may not see.

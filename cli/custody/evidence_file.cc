@@ -23,14 +23,15 @@ Result<std::string> compare_network(const GenesisDocument& genesis, const Truste
   const auto other_network = [&](const std::string& source, const std::string& advice) {
     return fail(Reason::WRONG_NETWORK, "genesis",
                 "the file is for the network with the fingerprint " + genesis.chain_id.hex() +
-                    ", which is not the network of " + source + ". " + advice);
+                    ", which is not the network of " + source,
+                advice);
   };
   std::vector<std::string> sources;
   if (!trusted.fingerprint.empty()) {
     const auto chain_id = Digest::from_hex(ungrouped_fingerprint(trusted.fingerprint));
     if (!chain_id)
-      return fail(Reason::BAD_REQUEST, "--fingerprint",
-                  "a fingerprint has 64 hexadecimal digits. Copy all of it, in quotes if it has spaces.");
+      return fail(Reason::BAD_REQUEST, "--fingerprint", "a fingerprint has 64 hexadecimal digits",
+                  "Copy all of it, in quotes if it has spaces.");
     if (*chain_id != genesis.chain_id) return other_network("--fingerprint", "Do not trust this file.");
     sources.emplace_back("--fingerprint");
   }

@@ -54,8 +54,8 @@ Result<void> Attachments::open(AttachOptions options, std::vector<std::string> v
   if (options_.audience.empty()) return {};
   const auto* audience = enum_value_named(*v1::DocumentAudience_descriptor(), options_.audience);
   if (audience == nullptr || audience->number() == 0)
-    return fail(Reason::BAD_REQUEST, "--audience",
-                quoted_excerpt(options_.audience) + " is not an audience. Choose participants, members or public.");
+    return fail(Reason::BAD_REQUEST, "--audience", quoted_excerpt(options_.audience) + " is not an audience",
+                "Choose participants, members or public.");
   audience_ = static_cast<v1::DocumentAudience>(audience->number());
   const auto add = [&](Item item) {
     const auto is_same = [&](const Item& other) { return other.id == item.id; };
@@ -103,7 +103,8 @@ Result<std::vector<v1::Event>> Attachments::prepare(const Signer& signer, const 
   if (network.rules_version.value_or(since) < since)
     return fail(Reason::NOT_YET_IN_FORCE, "--audience",
                 absl::StrCat("nodes keep documents from rules version ", since, " on, but this network uses version ",
-                             *network.rules_version, ". Until the Chair upgrades it, events can only cite a digest."));
+                             *network.rules_version),
+                "Until the Chair upgrades it, events can only cite a digest.");
   const auto plan_with = [&](const StateReader& records) {
     return plan({records, network.ledger_time, signer.party}, event);
   };
@@ -137,8 +138,8 @@ Result<void> Attachments::plan(const AdditionContext& view, const v1::Event& eve
   v1::ReviewPublish publication;
   if (event.other().UnpackTo(&publication)) TRY(add_published_report(view, publication.id()));
   if (items_.empty())
-    return fail(Reason::BAD_REQUEST, "--audience",
-                "the command names no file to add. Give the file to the option for its digest, or omit --audience.");
+    return fail(Reason::BAD_REQUEST, "--audience", "the command names no file to add",
+                "Give the file to the option for its digest, or omit --audience.");
   for (Item& item : items_) {
     TRY(fill_event(view, item));
     item.event.set_review(publication.id());
@@ -159,12 +160,12 @@ Result<void> Attachments::add_published_report(const AdditionContext& view, cons
   const std::string advice = "Publish without --audience, and then run `kimberlite document add FILE --audience " +
                              audience_name(audience_) + "`.";
   if (is_offline_)
-    return fail(Reason::UNAVAILABLE, "--audience", "no node responded, so the report cannot be looked up. " + advice);
+    return fail(Reason::UNAVAILABLE, "--audience", "no node responded, so the report cannot be looked up", advice);
   const auto review = review_with_id(view, review_id);
   const auto digest = review ? Digest::from_bytes(review->digest()) : std::nullopt;
   if (!digest)
-    return fail(Reason::BAD_REQUEST, review_id,
-                "the ledger has no report of a review with this id. Check the id with `kimberlite list reviews`.");
+    return fail(Reason::BAD_REQUEST, review_id, "the ledger has no report of a review with this id",
+                "Check the id with `kimberlite list reviews`.");
   Item item{.name = "", .id = {view.party, *digest}};
   if (!current_document(view, *digest)) {
     // Each party's document has its own file, so this party uploads a copy of another party's.
@@ -173,7 +174,7 @@ Result<void> Attachments::add_published_report(const AdditionContext& view, cons
     TRY_ASSIGN(auto others, finder.with_digest(*digest));
     std::erase_if(others, [](const v1::DocumentRecord& other) { return other.withdrawn_ms() != 0; });
     if (others.empty())
-      return fail(Reason::BAD_REQUEST, "--audience", "the ledger has only the digest of this report. " + advice);
+      return fail(Reason::BAD_REQUEST, "--audience", "the ledger has only the digest of this report", advice);
     TRY_ASSIGN(auto copy, finder.download(others));
     item.file = std::move(copy.second);
   }
@@ -187,8 +188,8 @@ Result<void> Attachments::fill_event(const AdditionContext& view, Item& item) co
   if (!item.file && !item.earlier)
     return fail(Reason::BAD_REQUEST, item.id.digest.hex(),
                 (is_offline_ ? "no node responded, so the size of this document is unknown"
-                             : view.party + " has no document with this digest") +
-                    ". Give the file instead of its digest.");
+                             : view.party + " has no document with this digest"),
+                "Give the file instead of its digest.");
   v1::DocumentAdd& event = item.event;
   event.set_digest(std::string(item.id.digest.view()));
   event.set_bytes(item.file ? item.file->bytes() : item.earlier->bytes());

@@ -61,10 +61,11 @@ Result<DocumentFinder> DocumentFinder::create(const Context& context) {
 }
 
 std::unexpected<Error> DocumentFinder::not_found(const std::string& text, const std::string& problem) const {
-  return fail(Reason::NOT_FOUND, text,
-              problem + (nodes_.front().access_key
-                             ? " that your key may read. Check the name, or choose another key with --read-as."
-                             : " that is public. Check the name, or choose a home folder that has a key with --home."));
+  if (nodes_.front().access_key)
+    return fail(Reason::NOT_FOUND, text, problem + " that your key may read",
+                "Check the name, or choose another key with --read-as.");
+  return fail(Reason::NOT_FOUND, text, problem + " that is public",
+              "Check the name, or choose a home folder that has a key with --home.");
 }
 
 Result<std::optional<std::string>> DocumentFinder::proven_value(const std::string& key) const {
@@ -140,9 +141,8 @@ Result<FoundDocuments> DocumentFinder::cited_by(const std::string& key) const {
   }
   if (choices.empty()) return not_found(key, "this record cites no document");
   if (choices.size() > 1)
-    return fail(Reason::BAD_REQUEST, key,
-                "this record cites several documents. Give one of these digests instead: " +
-                    absl::StrJoin(choices, ", ") + ".");
+    return fail(Reason::BAD_REQUEST, key, "this record cites several documents",
+                "Give one of these digests instead: " + absl::StrJoin(choices, ", ") + ".");
   TRY_ASSIGN(const auto value, proven_value(key));
   found.is_link_proven = value && value->contains(found.records.front().digest());
   return found;
@@ -163,9 +163,9 @@ Result<FoundDocuments> DocumentFinder::find(const std::string& text) const {
   }
   const auto key = state_key_of(text);
   if (!key || key->starts_with(prefix) || !is_plain_url_path(*key))
-    return fail(Reason::BAD_REQUEST, text,
-                "this does not name a document. Give its id (PARTY-DIGEST), its digest (64 hexadecimal digits), or a "
-                "record that cites it, such as review/RV-BW-2007.");
+    return fail(Reason::BAD_REQUEST, text, "this does not name a document",
+                "Give its id (PARTY-DIGEST), its digest (64 hexadecimal digits), or a record that cites it, such as "
+                "review/RV-BW-2007.");
   return key->starts_with(ledger::key_of<v1::ReviewRecord>()) ? report_of_review(*key) : cited_by(*key);
 }
 
@@ -181,12 +181,12 @@ Result<std::pair<v1::DocumentRecord, DocumentFile>> DocumentFinder::download(
   // The ledger lists the document, so a node that does not find it withholds it from this reader.
   if (errors.front().reason == Reason::NOT_FOUND && best.audience() != v1::DOCUMENT_AUDIENCE_PUBLIC)
     return fail(Reason::NOT_FOUND, document_id_of(best).text(),
-                "this document is readable only by " + describe_readers(best.audience(), best.readers()) +
-                    ". Choose the key of one of them with --home or --read-as.");
+                "this document is readable only by " + describe_readers(best.audience(), best.readers()),
+                "Choose the key of one of them with --home or --read-as.");
   if (errors.front().reason == Reason::DOCUMENT_MISSING || errors.front().reason == Reason::NOT_FOUND)
     return fail(Reason::DOCUMENT_MISSING, document_id_of(best).text(),
-                "the ledger lists this document, but none of your nodes has its file. A new file can take minutes to "
-                "reach every node, so try again later. If it stays missing, ask " +
+                "the ledger lists this document, but none of your nodes has its file",
+                "A new file can take minutes to reach every node, so try again later. If it stays missing, ask " +
                     best.party() + " to run `kimberlite document add` again.");
   return std::unexpected(std::move(errors.front()));
 }

@@ -33,7 +33,7 @@ std::string describe_review_report(const v1::DocumentRecord& record) {
 
 std::string describe_withdrawal(const v1::DocumentRecord& record) {
   return absl::StrCat(record.party(), " withdrew this document on ", format_date(day_of(TimeMs{record.withdrawn_ms()})),
-                      " with the cause \"", printable(record.cause()), "\".");
+                      " with the cause \"", printable(record.cause()), "\"");
 }
 
 boost::json::object document_to_json(const v1::DocumentRecord& record) {

@@ -13,7 +13,7 @@ std::string describe_readers(v1::DocumentAudience audience,
                              const google::protobuf::RepeatedPtrField<std::string>& readers);
 /// Returns the sentences that name a report's review and signers, or "" if the document names no review.
 std::string describe_review_report(const v1::DocumentRecord& record);
-/// Returns a sentence with the time and cause of the withdrawal. REQUIRES: the document is withdrawn.
+/// Returns the time and cause of the withdrawal, without a full stop. REQUIRES: the document is withdrawn.
 std::string describe_withdrawal(const v1::DocumentRecord& record);
 /// Returns the record's fields, after the document's id under the key "document".
 boost::json::object document_to_json(const v1::DocumentRecord& record);

@@ -40,7 +40,7 @@ Result<void> upload_to_node(const Context& context, const NodeAddress& node, con
   const auto next_piece = [&]() -> Result<std::string> {
     TRY_ASSIGN(std::string piece, file.content().piece_at(offset));
     if (piece.empty())
-      return fail(Reason::BAD_REQUEST, "FILE", "the file changed during the upload. Run the command again.");
+      return fail(Reason::BAD_REQUEST, "FILE", "the file changed during the upload", "Run the command again.");
     piece.resize(std::min<std::uint64_t>(piece.size(), file.bytes() - offset));
     offset += piece.size();
     progress.update(offset);
@@ -51,10 +51,9 @@ Result<void> upload_to_node(const Context& context, const NodeAddress& node, con
       http_put(node, context.timeout_ms(), {path_of_document(id), std::move(authorization), file.bytes(), next_piece}));
   if (response.status == 200) return {};
   if (auto refusal = parse_error_body(response.body)) return std::unexpected(*std::move(refusal));
-  return fail(
-      Reason::UNAVAILABLE, node.http,
-      absl::StrCat("the server refused the upload with HTTP status ", response.status,
-                   ". If a proxy is in front of the node, ask its operator to allow PUT requests of this size."));
+  return fail(Reason::UNAVAILABLE, node.http,
+              absl::StrCat("the server refused the upload with HTTP status ", response.status),
+              "If a proxy is in front of the node, ask its operator to allow PUT requests of this size.");
 }
 
 bool is_problem_of_one_node(Reason reason) {
@@ -79,8 +78,8 @@ Result<std::vector<NodeAddress>> http_nodes(const ClientConfig& config) {
   std::vector<NodeAddress> nodes = config.default_first();
   std::erase_if(nodes, [](const NodeAddress& node) { return node.http.empty(); });
   if (!nodes.empty()) return nodes;
-  return fail(Reason::BAD_REQUEST, "--http",
-              "documents are transferred over HTTP, but no node has an HTTP address. Give one with --http.");
+  return fail(Reason::BAD_REQUEST, "--http", "documents are transferred over HTTP, but no node has an HTTP address",
+              "Give one with --http.");
 }
 
 Result<NodeAddress> upload_document(const Context& context, std::span<const NodeAddress> nodes, const DocumentId& id,
@@ -141,10 +140,10 @@ Result<void> DocumentReader::read(const v1::DocumentRecord& record,
   };
   TRY(client_for(record).read(path_of_document(id), on_piece, kDocumentBytesMax));
   if (bytes == record.bytes() && hash.finish() == id.digest) return {};
-  return fail(Reason::WRONG_DIGEST, id.text(),
-              "the node " + address_ +
-                  " sent a file that differs from the digest or size on the ledger, so it was discarded. Inform the "
-                  "node's operator.");
+  return fail(
+      Reason::WRONG_DIGEST, id.text(),
+      "the node " + address_ + " sent a file that differs from the digest or size on the ledger, so it was discarded",
+      "Inform the node's operator.");
 }
 
 Result<DocumentFile> download_document(const Context& context, std::span<const NodeAddress> nodes,
@@ -171,7 +170,7 @@ Result<DocumentFile> download_document(const Context& context, std::span<const N
   const auto rank = [](const Download& result) { return result ? kDefinite : rank_of_download_error(result.error()); };
   Download file = try_nodes<Result<DocumentFile>>(nodes, {{NodePort::kHttp, context.timeout_ms()}, download, rank});
   if (!file) return std::unexpected(file.error());
-  for (const Error& error : wrong_copies) context.err << "warning: " << printable(error.message) << '\n';
+  for (const Error& error : wrong_copies) context.err << "warning: " << printable(error.message.text()) << '\n';
   return *std::move(file);
 }
 

@@ -30,14 +30,14 @@ Result<ProofsByKey> fill_from_offer(const std::string& file, EventArguments& arg
   const v1::GenesisParticipant& own = offer.participants(0);
   if (const ShippedParticipant* shipped = newest_participant_list().find(own.code());
       shipped != nullptr && shipped->code == arguments.first && own.code() != arguments.first)
-    return fail(Reason::BAD_REQUEST, file,
-                absl::StrCat("this offer uses the code ", own.code(), ", but a motion admits the ", shipped->name,
-                             " as ", shipped->code, ". Ask for a new offer with the code ", shipped->code,
-                             " and --prefix ", shipped->prefix, "."));
+    return fail(
+        Reason::BAD_REQUEST, file,
+        absl::StrCat("this offer uses the code ", own.code(), ", but a motion admits the ", shipped->name, " as ",
+                     shipped->code),
+        absl::StrCat("Ask for a new offer with the code ", shipped->code, " and --prefix ", shipped->prefix, "."));
   if (own.code() != arguments.first)
-    return fail(Reason::BAD_REQUEST, file,
-                "this offer is from " + own.code() + ", not from " + arguments.first +
-                    ". Check the participant code and the file name.");
+    return fail(Reason::BAD_REQUEST, file, "this offer is from " + own.code() + ", not from " + arguments.first,
+                "Check the participant code and the file name.");
   if (arguments.texts["--node-address"].empty() && !own.node_address().empty())
     TRY(canonical_node_address(own.node_address(), file));
   const auto fill = [&](const std::string& flag, std::string value) {
@@ -78,8 +78,8 @@ Result<void> check_offer_address_is_free(const EventArguments& arguments, Remote
   }));
   if (other.empty()) return {};
   return fail(Reason::BAD_REQUEST, arguments.offer,
-              arguments.first + " has the same node address as " + other + ": " + address +
-                  ". Each node needs its own address. Ask the applicant for a new offer.");
+              arguments.first + " has the same node address as " + other + ": " + address,
+              "Each node needs its own address. Ask the applicant for a new offer.");
 }
 
 }  // namespace kimberlite::cli

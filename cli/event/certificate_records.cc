@@ -88,14 +88,14 @@ const v1::CertificateRecord* obvious_record(const std::vector<v1::CertificateRec
 Error ambiguous_number(const std::string& number, const std::vector<v1::CertificateRecord>& records) {
   std::vector<std::string> ids;
   std::ranges::transform(records, std::back_inserter(ids), [](const auto& record) { return record.number(); });
-  return {Reason::BAD_REQUEST, number,
-          guidance::ambiguous_number_message(number, ids) + " To compare them, run `kimberlite show " + number + "`."};
+  Explanation message = guidance::ambiguous_number_message(number, ids);
+  message.add_remedy("To compare them, run `kimberlite show " + number + "`.");
+  return {Reason::BAD_REQUEST, number, std::move(message)};
 }
 
 Error id_needed_offline(const std::string& number, const std::string& importer) {
-  return {Reason::BAD_REQUEST, number,
-          "no node responded, so the record of this number cannot be looked up. Give its id, such as " + number + "-" +
-              (importer.empty() ? "IN" : importer) + "."};
+  return {Reason::BAD_REQUEST, number, "no node responded, so the record of this number cannot be looked up",
+          "Give its id, such as " + number + "-" + (importer.empty() ? "IN" : importer) + "."};
 }
 
 std::string cause_of_recorded_hold(const v1::CertificateRecord& certificate) {

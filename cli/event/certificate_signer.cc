@@ -45,9 +45,8 @@ std::unexpected<Error> number_without_record(const StateReader& state, const std
   if (is_recorded_id(number) || !is_listed_as_unconnected(state, exporter))
     return fail(Reason::UNKNOWN_CERTIFICATE, number, unknown_number_message(number));
   return fail(Reason::UNKNOWN_CERTIFICATE, number,
-              exporter +
-                  " does not use this ledger, and no importer has recorded this certificate. Check the number, or "
-                  "enter the printed certificate with `kimberlite record`.");
+              exporter + " does not use this ledger, and no importer has recorded this certificate",
+              "Check the number, or enter the printed certificate with `kimberlite record`.");
 }
 
 }  // namespace
@@ -72,7 +71,7 @@ Result<CertificateSigner> signer_on(const StateReader& state, const EventKind& e
       advice_for_absent_side(event, network && has_feature(network->rules().number(), RulesFeature::kCorrections));
   if (advice.empty()) return signer;
   return fail(Reason::NOT_CONNECTED, signer.id,
-              signer.acts_for + " does not use this ledger, so it cannot sign this event. " + std::string(advice));
+              signer.acts_for + " does not use this ledger, so it cannot sign this event", advice);
 }
 
 Result<CertificateSigner> find_certificate_signer(const StateReader& state, const EventKind& event,
@@ -114,8 +113,8 @@ Result<CertificateSigner> find_offline_signer(const StateReader& genesis, const 
                              role == v1::EventOption::IMPORTING_BODY ? "the importer" : ""};
   TRY_ASSIGN(CertificateSigner signer, signer_on(genesis, event, certificate, request.party));
   if (signer.party.empty())
-    return fail(Reason::BAD_REQUEST, "--as",
-                "no node responded, so the signing party cannot be looked up. Name it with --as.");
+    return fail(Reason::BAD_REQUEST, "--as", "no node responded, so the signing party cannot be looked up",
+                "Name it with --as.");
   return signer;
 }
 

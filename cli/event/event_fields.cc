@@ -61,11 +61,11 @@ Result<void> add_cleared_fields(const EventVerb& verb, const EventArguments& arg
     json::value empty = option.field->is_repeated() ? json::value(json::array()) : json::value("");
     if (option.field->cpp_type() == FieldDescriptor::CPPTYPE_BOOL) empty = false;
     if (!fields.emplace(json_name(*option.field), std::move(empty)).second)
-      return fail(Reason::BAD_REQUEST, option.flag, "this detail is both given and cleared. Omit one of the two.");
+      return fail(Reason::BAD_REQUEST, option.flag, "this detail is both given and cleared", "Omit one of the two.");
   }
   if (verb.event->name == "correct.trader" && !fields.contains("importer_trader"))
-    return fail(Reason::BAD_REQUEST, "--importer-trader",
-                "no trader was given. Name the true trader, or remove the trader with --clear importer-trader.");
+    return fail(Reason::BAD_REQUEST, "--importer-trader", "no trader was given",
+                "Name the true trader, or remove the trader with --clear importer-trader.");
   return {};
 }
 

@@ -72,10 +72,9 @@ Result<Verdict> outcome_without_signature(const Error& error) {
 Result<void> check_recovery_key_differs(const v1::Event& event, const std::string& signing_key) {
   if (event_name(event) != "key.replace" && event_name(event) != "key.seal") return {};
   if (text_at(event_to_json(event), "next_digest") != sha256(signing_key).hex()) return {};
-  return fail(
-      Reason::BAD_REQUEST, "next_digest",
-      "a root key cannot be its own recovery key, so nothing was sent. Create another with `kimberlite keys new`. "
-      "If you have already replaced the root key, continue with `kimberlite key review`.");
+  return fail(Reason::BAD_REQUEST, "next_digest", "a root key cannot be its own recovery key, so nothing was sent",
+              "Create another with `kimberlite keys new`. If you have already replaced the root key, continue with "
+              "`kimberlite key review`.");
 }
 
 TimeMs wall_clock_now() {
@@ -107,8 +106,8 @@ Result<std::string> EventSubmission::chair() {
              call_any_node(config_, context_.timeout_ms(), [](NodeClient& node) { return node.status(); }));
   TRY_ASSIGN(std::string code, fetch_acting_chair(config_, context_.timeout_ms(), TimeMs{status.ledger_time_ms()}));
   if (code.empty())
-    return fail(Reason::BAD_REQUEST, "--as",
-                "the ledger has no Chair, so this command has no default signer. Name the signing party with --as.");
+    return fail(Reason::BAD_REQUEST, "--as", "the ledger has no Chair, so this command has no default signer",
+                "Name the signing party with --as.");
   return code;
 }
 
@@ -127,7 +126,7 @@ std::string EventSubmission::exporter(const std::string& number) {
 Result<std::string> EventSubmission::party_for(const EventVerb& verb, const EventArguments& arguments) {
   using Option = v1::EventOption;
   if (!arguments.proposal.motion.empty() && arguments.party.empty())
-    return fail(Reason::BAD_REQUEST, "--as", "a motion needs a proposer. Name the proposing participant with --as.");
+    return fail(Reason::BAD_REQUEST, "--as", "a motion needs a proposer", "Name the proposing participant with --as.");
   if (verb.event->name == kRecordEvent) return recording_party(arguments);
   const Option::Signer signer = verb.event->option->signed_by();
   const bool by_importing_office = signer == Option::IMPORTING_BODY && !verb.about_no_certificate;
@@ -145,15 +144,14 @@ Result<std::string> EventSubmission::party_for(const EventVerb& verb, const Even
     const bool others_may_sign = verb.event->name == "chair.handover" || verb.event->name == "motion.close";
     if (const auto held = wallet_.parties(); party && others_may_sign && held.size() == 1) return held.front();
     if (party || save_.empty() || party.error().reason != Reason::UNAVAILABLE) return party;
-    return fail(Reason::BAD_REQUEST, "--as", "no node responded, so the Chair is unknown. Name the Chair with --as.");
+    return fail(Reason::BAD_REQUEST, "--as", "no node responded, so the Chair is unknown", "Name the Chair with --as.");
   }
   if (signer == Option::EXPORTING_BODY || signer == Option::ANY_BODY || signer == Option::TRADER) {
     if (std::string known = exporter(arguments.first); !known.empty()) return known;
-    return fail(Reason::BAD_REQUEST, arguments.first,
-                "the prefix of this number is not assigned to any participant. Check the number, or name the signing "
-                "party with --as.");
+    return fail(Reason::BAD_REQUEST, arguments.first, "the prefix of this number is not assigned to any participant",
+                "Check the number, or name the signing party with --as.");
   }
-  return fail(Reason::BAD_REQUEST, "--as", "no signing party was given. Name the signing party with --as.");
+  return fail(Reason::BAD_REQUEST, "--as", "no signing party was given", "Name the signing party with --as.");
 }
 
 /// Returns the importer that records a printed certificate: the value of --as, or else the only participant in the home
@@ -169,8 +167,8 @@ Result<std::string> EventSubmission::recording_party(const EventArguments& argum
   const std::string trader = absl::AsciiStrToUpper(arguments.texts.at("--importer-trader"));
   const auto own = std::ranges::find(parties, trader.substr(0, trader.find('-')));
   if (own != parties.end()) return *own;
-  return fail(Reason::BAD_REQUEST, "--as",
-              "the importer does not follow from the keys in the home folder. Name the importer with --as.");
+  return fail(Reason::BAD_REQUEST, "--as", "the importer does not follow from the keys in the home folder",
+              "Name the importer with --as.");
 }
 
 Result<std::string> EventSubmission::document_party(EventArguments& arguments) const {
@@ -181,8 +179,8 @@ Result<std::string> EventSubmission::document_party(EventArguments& arguments) c
   }
   if (!arguments.party.empty()) return arguments.party;
   if (const auto parties = wallet_.parties(); parties.size() == 1) return parties.front();
-  return fail(Reason::BAD_REQUEST, "--as",
-              "the home folder does not have the keys of exactly one party. Name the signing party with --as.");
+  return fail(Reason::BAD_REQUEST, "--as", "the home folder does not have the keys of exactly one party",
+              "Name the signing party with --as.");
 }
 
 Result<CertificateSigner> EventSubmission::certificate_signer(const EventKind& event, const std::string& number,
@@ -246,7 +244,8 @@ Result<void> EventSubmission::fetch_ledger_time(std::uint32_t stated_rules) {
   if (stated_rules != 0 && (offline ? stated_rules < known : stated_rules != known))
     return fail(Reason::BAD_REQUEST, "--rules",
                 std::string(offline ? "the network began under" : "the network uses") + " rules version " +
-                    std::to_string(known) + ". Correct --rules, or omit it.");
+                    std::to_string(known),
+                "Correct --rules, or omit it.");
   rules_version_ = std::max(known, stated_rules);
   rules_assumed_ = offline && stated_rules == 0;
   return {};
@@ -257,8 +256,8 @@ Result<void> EventSubmission::fetch_ledger_time(std::uint32_t stated_rules) {
 Error EventSubmission::explain_missing_key(const std::string& party, Error missing) const {
   const std::string held = absl::StrJoin(wallet_.parties(), ", ");
   if (held.empty() || wallet_.has_key(party)) return missing;
-  if (!missing.message.ends_with('.')) missing.message += '.';
-  missing.message += " This event must be signed by " + party + ", but the home folder has keys only for " + held + ".";
+  missing.message.add_remedy("This event must be signed by " + party + ", but the home folder has keys only for " +
+                             held + ".");
   return missing;
 }
 
@@ -318,7 +317,7 @@ Result<void> EventSubmission::prepare_confidential_event(const std::string& part
   if (!has_confidential_values(genesis_)) {
     if (findings_file_.empty()) return {};
     return fail(Reason::NOT_CONFIDENTIAL, "--findings",
-                "this network has plaintext values, so the findings are on the ledger. Omit this option.");
+                "this network has plaintext values, so the findings are on the ledger", "Omit this option.");
   }
   TRY_ASSIGN(values_, ValueReader::create(context_.options, status_ ? config_ : ClientConfig(), &genesis_));
   values_->read_as_signer(party);
@@ -380,18 +379,16 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
       context_.err << "warning: " << layout << '\n';
     TRY(replace_output_file(save_, envelope.bytes));
     saved_ = true;
-    return fail(Reason::BAD_REQUEST, "",
-                "the event was not sent, because --save writes it to a file instead. To send it, run the command "
-                "without --save.");
+    return fail(Reason::BAD_REQUEST, "", "the event was not sent, because --save writes it to a file instead",
+                "To send it, run the command without --save.");
   }
   // A refused publication would still have shown the findings to a node, and a refused document its file.
   if (((values_ && action_ == "review.publish") || !attachments_.empty()) && !pending_.find_equivalent(envelope))
     if (auto verdict = run_dry_run(envelope); !verdict || verdict->refusal) return verdict;
   declined_ = prompts_user_ && !confirm_sending(context_, advice_);
   if (declined_)
-    return fail(
-        Reason::BAD_REQUEST, "",
-        "the event was not sent, because you did not confirm it. To send it, run the command again and confirm.");
+    return fail(Reason::BAD_REQUEST, "", "the event was not sent, because you did not confirm it",
+                "To send it, run the command again and confirm.");
   TRY(attachments_.upload());
   auto verdict = with_reexports(submit_deduplicated(envelope, party));
   read_correction(verdict);
@@ -401,16 +398,17 @@ Result<Verdict> EventSubmission::submit_signed(const std::string& party, const v
   if (verdict && verdict->refusal && verdict->refusal->reason == reason_name(Reason::UNKNOWN_TRADER)) {
     if (const std::string trader_message = unknown_trader_message(party, event); !trader_message.empty())
       verdict->refusal->message =
-          trader_message + (verdict->refusal->field.ends_with("importer_trader")
-                                ? ". Correct the pseudonym, or omit it if the importer is not enrolled."
-                                : "");
+          Explanation(trader_message, verdict->refusal->field.ends_with("importer_trader")
+                                          ? "Correct the pseudonym, or omit it if the importer is not enrolled."
+                                          : Remedy());
   }
   if (verdict && verdict->refusal && action_ == "key.replace" &&
       verdict->refusal->reason == reason_name(Reason::UNKNOWN_KEY))
-    verdict->refusal->message = "keys/" + party + "/next.key is not the recovery key that is registered for " + party +
-                                ". Compare the digests from `kimberlite query keys party=" + party +
-                                "` and `kimberlite keys show`. If you still have the root key, you can register this "
-                                "file as the recovery key with `kimberlite key set-recovery`.";
+    verdict->refusal->message =
+        Explanation("keys/" + party + "/next.key is not the recovery key that is registered for " + party,
+                    "Compare the digests from `kimberlite query keys party=" + party +
+                        "` and `kimberlite keys show`. If you still have the root key, you can register this "
+                        "file as the recovery key with `kimberlite key set-recovery`.");
   if (verdict && !verdict->refusal && action_ == "key.replace")
     if (auto moved = wallet_.promote_recovery_key(party); !moved) context_.err << moved.error().to_string() << '\n';
   return verdict;
@@ -555,7 +553,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   if (proposes) {
     auto motion = make_motion_for(event, arguments.proposal, context_, config_, rules_version_, ledger_time_);
     if (!motion && rules_assumed_ && motion.error().reason == Reason::NOT_YET_IN_FORCE)
-      motion.error().message += " If the network has already been upgraded, give its version with --rules.";
+      motion.error().message.add_remedy("If the network has already been upgraded, give its version with --rules.");
     TRY(motion);
     fields = *std::move(motion);
     TRY_ASSIGN(auto opening, event_from_json(fields));
@@ -574,7 +572,7 @@ Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
   const auto* actor = object.if_contains("actor");
   std::string party = !arguments.party.empty() ? arguments.party : actor == nullptr ? "" : json_text(*actor);
   if (party.empty())
-    return fail(Reason::BAD_REQUEST, "--as", "no signing party was given. Name the signing party with --as.");
+    return fail(Reason::BAD_REQUEST, "--as", "no signing party was given", "Name the signing party with --as.");
   TRY(fetch_ledger_time(arguments.rules));
   if (const EventKind& kind = *event_kind_named(event_name(event));
       has_certificate_signer(kind) && has_feature(rules_version_, RulesFeature::kUnconnectedParticipants))

@@ -31,8 +31,8 @@ Result<void> EventSubmission::prepare_correction(const EventArguments& arguments
                                                  std::string& party) {
   if (!guidance::is_correct_event(event_name(event))) return {};
   if (!status_ && party.empty())
-    return fail(Reason::BAD_REQUEST, "--as",
-                "no node responded, so the signing party cannot be looked up. Name it with --as.");
+    return fail(Reason::BAD_REQUEST, "--as", "no node responded, so the signing party cannot be looked up",
+                "Name it with --as.");
   if (!status_) return {};
   if (!has_feature(rules_version_, RulesFeature::kCorrections))
     return fail(Reason::NOT_YET_IN_FORCE, std::string(event_name(event)), remedies_without_corrections(rules_version_));
@@ -40,11 +40,11 @@ Result<void> EventSubmission::prepare_correction(const EventArguments& arguments
   const auto prepare = [&](const StateReader& state) -> Result<void> {
     // A motion contains the finished event, and any participant signs for it.
     if (!authorizing_motion(open_event(event).value()).empty()) {
-      if (party.empty()) return fail(Reason::BAD_REQUEST, "--as", "no signing party was given. Name it with --as.");
+      if (party.empty()) return fail(Reason::BAD_REQUEST, "--as", "no signing party was given", "Name it with --as.");
       if (v1::CorrectSign sign;
           event.other().UnpackTo(&sign) && !ledger::Transaction(state).find<v1::CorrectionRecord>(sign.id()))
-        return fail(Reason::NOT_FOUND, "id",
-                    "this correction is not on the ledger. Check its id with `kimberlite correct NUMBER`.");
+        return fail(Reason::NOT_FOUND, "id", "this correction is not on the ledger",
+                    "Check its id with `kimberlite correct NUMBER`.");
       event = guidance::complete(state, ledger_time_, {}, event, {}).event;
       return {};
     }

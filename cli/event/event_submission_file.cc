@@ -15,17 +15,16 @@ namespace {
 Result<EnvelopePtr> read_transaction_file(const std::string& file, const Digest& chain_id) {
   auto content = read_file(file);
   if (!content && content.error().reason == Reason::NOT_FOUND)
-    return fail(
-        Reason::BAD_REQUEST, "EVENT",
-        "this is neither a JSON object nor an existing file. Give an event in JSON, or a file that --save wrote.");
+    return fail(Reason::BAD_REQUEST, "EVENT", "this is neither a JSON object nor an existing file",
+                "Give an event in JSON, or a file that --save wrote.");
   TRY(content);
   TRY_ASSIGN(const auto bytes,
              explain_wrong_file(restore_binary_file(*content, file), *content, FileKind::kTransaction, file));
   auto envelope = open_envelope(bytes, chain_id);
   if (envelope) return envelope;
   envelope = fail(envelope.error().reason, file,
-                  "this is not a valid transaction file of this network (" + envelope.error().message +
-                      "). Sign the event again with --save, in a home folder with this network's genesis.json.");
+                  "this is not a valid transaction file of this network (" + envelope.error().message.text() + ")",
+                  "Sign the event again with --save, in a home folder with this network's genesis.json.");
   return explain_wrong_file(std::move(envelope), *content, FileKind::kTransaction, file);
 }
 
@@ -34,7 +33,7 @@ Result<EnvelopePtr> read_transaction_file(const std::string& file, const Digest&
 Result<Verdict> EventSubmission::submit_file(const EventArguments& arguments) {
   TRY_ASSIGN(const auto opened, read_transaction_file(arguments.raw, genesis_.chain_id));
   if (!arguments.party.empty() || !arguments.holder.empty() || !save_.empty())
-    return fail(Reason::BAD_REQUEST, arguments.raw, "the file is already signed. Omit --as, --office and --save.");
+    return fail(Reason::BAD_REQUEST, arguments.raw, "the file is already signed", "Omit --as, --office and --save.");
   for (const v1::Event& event : opened->envelope().events()) TRY(open_event(event));
   TRY(fetch_ledger_time(0));
   party_ = opened->envelope().participant();
@@ -52,7 +51,8 @@ Result<Verdict> EventSubmission::submit_file(const EventArguments& arguments) {
   if (!is_routine_event(event_)) warn_about_quorum(party_, envelope);
   if (dry_run_) return run_dry_run(envelope);
   declined_ = prompts_user_ && !confirm_sending(context_, advice_);
-  if (declined_) return fail(Reason::BAD_REQUEST, "", "the file was not sent, because you did not confirm it.");
+  if (declined_)
+    return fail(Reason::BAD_REQUEST, "", "the file was not sent, because you did not confirm it", Remedy::none());
   auto verdict = submitter_.submit(envelope, party_);
   read_correction(verdict);
   return verdict;

@@ -56,9 +56,9 @@ void print_allocation(std::ostream& out, const guidance::Allocation& allocation)
 Result<void> EventSubmission::allocate_sources(v1::Event& event) {
   if (!guidance::asks_for_allocation(event)) return {};
   if (!status_)
-    return fail(Reason::UNAVAILABLE, "--allocated",
-                "no node responded, so no lots can be chosen. Run the command with --dry-run where a node can be "
-                "reached, and add the lots that it lists with --source.");
+    return fail(
+        Reason::UNAVAILABLE, "--allocated", "no node responded, so no lots can be chosen",
+        "Run the command with --dry-run where a node can be reached, and add the lots that it lists with --source.");
   guidance::Allocator allocator(make_table_lookup(config_, context_.timeout_ms()));
   allocator.require_height(status_->final_height());
   const auto allocate = [&](const StateReader& state) {

@@ -65,8 +65,8 @@ struct ReviewChoice {
 Result<std::optional<TimeMs>> parse_review_time(const std::string& option, const std::string& text) {
   if (text.empty()) return std::optional<TimeMs>();
   if (const auto time = parse_time(text.contains('T') ? text : text + "T00:00:00Z")) return std::optional(*time);
-  return fail(Reason::BAD_REQUEST, option,
-              "this is neither a date nor a time. Write it as 2007-01-31 or 2007-01-31T12:00:00Z.");
+  return fail(Reason::BAD_REQUEST, option, "this is neither a date nor a time",
+              "Write it as 2007-01-31 or 2007-01-31T12:00:00Z.");
 }
 
 Result<TimeMs> ledger_time_for_review(const Context& context, const ClientConfig& config) {
@@ -85,9 +85,8 @@ Result<void> check_theft_time(const Context& context, const std::string& option,
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   TRY_ASSIGN(const auto ledger_time, ledger_time_for_review(context, config));
   if (earliest <= ledger_time) return {};
-  return fail(Reason::BAD_REQUEST, option,
-              "this time is in the future, so nothing was changed. It is now " +
-                  format_time(std::max(wall, ledger_time)) +
+  return fail(Reason::BAD_REQUEST, option, "this time is in the future, so nothing was changed",
+              "It is now " + format_time(std::max(wall, ledger_time)) +
                   ". Give the earliest possible time of the theft in UTC, not in local time.");
 }
 
@@ -105,8 +104,8 @@ Result<std::set<std::string>> parse_review_keys(const std::string& option, const
   for (const std::string& text : texts) {
     const auto bytes = from_hex(text);
     if (!bytes || bytes->size() != PublicKey::kSize)
-      return fail(Reason::BAD_REQUEST, option,
-                  "a public key has 64 hexadecimal digits. Copy it from the list of keys.");
+      return fail(Reason::BAD_REQUEST, option, "a public key has 64 hexadecimal digits",
+                  "Copy it from the list of keys.");
     keys.insert(*bytes);
   }
   return keys;
@@ -122,7 +121,7 @@ Result<ReviewChoice> parse_review_choice(const KeyReviewArguments& arguments) {
   TRY_ASSIGN(choice.keys, parse_review_keys("--revoke", arguments.revoke));
   TRY_ASSIGN(choice.scope.recognized, parse_review_keys("--keep", arguments.keep));
   if (std::ranges::find_first_of(choice.keys, choice.scope.recognized) != choice.keys.end())
-    return fail(Reason::BAD_REQUEST, "--keep", "--revoke names the same key. Remove one of the two options.");
+    return fail(Reason::BAD_REQUEST, "--keep", "--revoke names the same key", "Remove one of the two options.");
   if (!arguments.stolen_key.empty()) {
     TRY_ASSIGN(const auto stolen, parse_review_keys("--key", {arguments.stolen_key}));
     choice.scope.stolen_key = *stolen.begin();
@@ -143,23 +142,23 @@ Result<void> check_review_choice(const ReviewChoice& choice, const TheftFindings
   };
   for (const std::string& key : choice.scope.recognized)
     if (!found.records.contains(key) && !is_viewing_key(key))
-      return fail(Reason::BAD_REQUEST, "--keep", to_hex(key) + " is not one of your keys. Copy the key from the list.");
+      return fail(Reason::BAD_REQUEST, "--keep", to_hex(key) + " is not one of your keys",
+                  "Copy the key from the list.");
   for (const v1::ValidatorEntry& node : found.nodes)
     if (choice.keys.contains(node.node_key()))
-      return fail(Reason::BAD_REQUEST, "--revoke",
-                  "only a new node key ends a node key. " + node_key_remedy(choice.scope.party));
+      return fail(Reason::BAD_REQUEST, "--revoke", "only a new node key ends a node key",
+                  node_key_remedy(choice.scope.party));
   for (const std::string& key : choice.keys)
     if (found.listed(key) == nullptr && !found.ended.contains(key))
-      return fail(Reason::BAD_REQUEST, "--revoke",
-                  to_hex(key) + " is not among the listed keys. Copy the key from the list.");
+      return fail(Reason::BAD_REQUEST, "--revoke", to_hex(key) + " is not among the listed keys",
+                  "Copy the key from the list.");
   for (const std::uint64_t entry : choice.entries)
     if (std::ranges::none_of(found.acts, [&](const SignedAct& act) {
           return act.log_index == entry && (remedy_for(act, found).undo || remedy_for(act, found).has_ended);
         }))
-      return fail(
-          Reason::BAD_REQUEST, "--undo",
-          absl::StrCat("entry ", entry,
-                       " is not a listed event that the root key can take back. Follow the advice in the list."));
+      return fail(Reason::BAD_REQUEST, "--undo",
+                  absl::StrCat("entry ", entry, " is not a listed event that the root key can take back"),
+                  "Follow the advice in the list.");
   return {};
 }
 
@@ -298,8 +297,8 @@ class GuidedReview {
     if (announce_choice(prompts))
       ended = end_chosen();
     else if (!asks)
-      ended = fail(Reason::BAD_REQUEST, "key review",
-                   "you did not confirm, so nothing was ended. Add --keep KEY for each key of your own.");
+      ended = fail(Reason::BAD_REQUEST, "key review", "you did not confirm, so nothing was ended",
+                   "Add --keep KEY for each key of your own.");
     print_new_viewing_keys();
     if (prints) {
       print_signed_acts(found_, shown, "These events were signed in the meantime:", context_.out);
@@ -365,8 +364,8 @@ class GuidedReview {
     const auto record = found_.records.find(key ? std::string(key->view()) : "");
     if (record != found_.records.end() && !found_.ended.contains(record->first)) return {};
     return fail(Reason::BAD_REQUEST, file.string(),
-                "this file does not hold the current root key, so nothing was ended. Put that key there, or use the "
-                "commands above.");
+                "this file does not hold the current root key, so nothing was ended",
+                "Put that key there, or use the commands above.");
   }
 
   void print_offline_commands(const std::vector<KeyToReview>& keys, std::uint32_t viewing_serial) {
@@ -419,8 +418,8 @@ class GuidedReview {
       }
       TRY(refresh());
     }
-    return fail(Reason::WRONG_STATE, "key review",
-                "further keys are still being added. Review again, and revoke the key that adds them.");
+    return fail(Reason::WRONG_STATE, "key review", "further keys are still being added",
+                "Review again, and revoke the key that adds them.");
   }
 
   /// Rotates the viewing key until a proof shows that the ledger refuses values for the key with this serial number.
@@ -434,8 +433,8 @@ class GuidedReview {
       notes_ << "The ledger now refuses new prices for viewing key " << serial << " and all earlier ones.\n";
       return {};
     }
-    return fail(Reason::UNAVAILABLE, "key review",
-                "the ledger does not show the new viewing keys. Review again with another --node.");
+    return fail(Reason::UNAVAILABLE, "key review", "the ledger does not show the new viewing keys",
+                "Review again with another --node.");
   }
 
   [[nodiscard]] std::string node_installation() const {

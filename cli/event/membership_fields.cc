@@ -49,8 +49,8 @@ Result<json::object> typed_listing_entry(const std::string& typed, TimeMs ledger
   for (std::string& part : parts) absl::StripAsciiWhitespace(&part);
   if (parts.size() > kListingEntryKeys.size() || parts.front().empty())
     return fail(Reason::BAD_REQUEST, kListingArgument,
-                absl::StrCat(quoted_excerpt(typed), " does not have the form ", kListingEntryForm,
-                             ". Begin with the code, and omit the parts that you do not need."));
+                absl::StrCat(quoted_excerpt(typed), " does not have the form ", kListingEntryForm),
+                "Begin with the code, and omit the parts that you do not need.");
   parts.front() = normalize_code(field_option(*v1::UnconnectedParticipant::descriptor()->field(0)), parts.front());
   json::object entry{{"member_states", 1}, {"role", "both"}};
   if (const ShippedParticipant* shipped = newest_participant_list().find(parts.front())) {
@@ -62,7 +62,8 @@ Result<json::object> typed_listing_entry(const std::string& typed, TimeMs ledger
   if (!entry.contains("name"))
     return fail(Reason::BAD_REQUEST, kListingArgument,
                 absl::StrCat(quoted_excerpt(parts.front()), " is not the code of a participant of ",
-                             std::string(kParticipantListYear), ". Check the code, or add a name, as in CODE:NAME."));
+                             std::string(kParticipantListYear)),
+                "Check the code, or add a name, as in CODE:NAME.");
   return entry;
 }
 
@@ -70,9 +71,9 @@ Result<json::object> typed_listing_entry(const std::string& typed, TimeMs ledger
 Result<void> check_no_other_code(const std::string& code, const std::set<std::string>& taken) {
   const ShippedParticipant* shipped = newest_participant_list().find(code);
   if (shipped == nullptr || shipped->other_code.empty() || !taken.contains(shipped->other_code)) return {};
-  return fail(
-      Reason::BAD_REQUEST, kListingArgument,
-      absl::StrCat(shipped->name, " is already on the ledger as ", shipped->other_code, ". Remove it from the list."));
+  return fail(Reason::BAD_REQUEST, kListingArgument,
+              absl::StrCat(shipped->name, " is already on the ledger as ", shipped->other_code),
+              "Remove it from the list.");
 }
 
 /// Calls `visit` with the id and the parsed value of each record under `prefix`.
@@ -121,8 +122,8 @@ Result<void> complete_listing(const LedgerConnection& ledger, const EventArgumen
     request.taken = std::move(taken);
   } else if (request.all) {
     return fail(Reason::UNAVAILABLE, kListAllFlag,
-                "no node responded, so the participants that the ledger lacks are unknown. Try again, or name each "
-                "participant.");
+                "no node responded, so the participants that the ledger lacks are unknown",
+                "Try again, or name each participant.");
   }
   TRY(fill_listing(request, fields));
   for (const json::value& entry : fields.at("participants").get_array())
@@ -173,7 +174,7 @@ Result<void> fill_listing(const ListingRequest& request, json::object& fields) {
   for (const std::string& typed : request.entries) {
     TRY_ASSIGN(auto entry, typed_listing_entry(typed, request.ledger_time));
     if (const auto [code, is_new] = typed_codes.insert(text_at(entry, "code")); !is_new)
-      return fail(Reason::BAD_REQUEST, kListingArgument, *code + " appears twice. Remove one of its entries.");
+      return fail(Reason::BAD_REQUEST, kListingArgument, *code + " appears twice", "Remove one of its entries.");
     TRY(check_no_other_code(text_at(entry, "code"), request.taken));
     participants.push_back(std::move(entry));
   }
@@ -181,11 +182,12 @@ Result<void> fill_listing(const ListingRequest& request, json::object& fields) {
   if (request.all)
     for (const ShippedParticipant& shipped : newest_participant_list().except(taken, request.ledger_time))
       participants.push_back(shipped_entry(shipped));
+  if (participants.empty() && request.all)
+    return fail(Reason::BAD_REQUEST, kListingArgument, "the ledger already has every participant that --all would list",
+                "To add another or to correct one, name it.");
   if (participants.empty())
-    return fail(Reason::BAD_REQUEST, kListingArgument,
-                request.all ? "the ledger already has every participant that --all would list. To add another or to "
-                              "correct one, name it."
-                            : "no participant was given. Name each one, such as AO, or add --all.");
+    return fail(Reason::BAD_REQUEST, kListingArgument, "no participant was given",
+                "Name each one, such as AO, or add --all.");
   for (const json::value& entry : participants) {
     const std::string code = text_at(entry.get_object(), "code");
     const ShippedParticipant* shipped = newest_participant_list().find(code);

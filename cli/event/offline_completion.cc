@@ -63,7 +63,8 @@ Result<v1::Event> complete_offline(const GenesisDocument& genesis, const Signer&
       !flags.empty())
     return fail(
         Reason::UNAVAILABLE, absl::StrJoin(flags, ", "),
-        std::string("no node responded, so the ledger cannot supply the defaults of these options. Give their values") +
+        "no node responded, so the ledger cannot supply the defaults of these options",
+        std::string("Give their values") +
             (guidance::is_correct_event(event_name(event)) || event_name(event) == "ban.amend" ? " (--clear for none)"
                                                                                                : "") +
             ", or "

@@ -37,12 +37,12 @@ Result<v1::Event> with_possession_proofs(const v1::Event& event, const ProofSour
     }
   }
   if (sources.offer_file.empty() || unproven.empty()) return make_event(*proven);
-  return fail(Reason::MISSING_FIELD, sources.offer_file,
-              "this network requires a proof of possession for every new key, but the offer has none for " +
-                  absl::StrJoin(unproven, ", ") +
-                  ". Ask the applicant to run `kimberlite offer` again with this release, which keeps its keys. For a "
-                  "key that is held elsewhere, have its holder run `kimberlite keys prove` with --admission, and add "
-                  "--proof KEY:SIGNATURE.");
+  return fail(
+      Reason::MISSING_FIELD, sources.offer_file,
+      "this network requires a proof of possession for every new key, but the offer has none for " +
+          absl::StrJoin(unproven, ", "),
+      "Ask the applicant to run `kimberlite offer` again with this release, which keeps its keys. For a key that is "
+      "held elsewhere, have its holder run `kimberlite keys prove` with --admission, and add --proof KEY:SIGNATURE.");
 }
 
 }  // namespace kimberlite::cli

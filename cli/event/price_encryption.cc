@@ -34,7 +34,7 @@ Result<void> check_proposed_event(const v1::Event& event) {
   const auto content = open_event(proposed);
   if (!content || find_plaintext_price(*content->kind, *content->message).empty()) return {};
   return fail(Reason::VALUE_NOT_ENCRYPTED, "event",
-              "this network keeps prices confidential, but the proposed event has one. Remove the price.");
+              "this network keeps prices confidential, but the proposed event has one", "Remove the price.");
 }
 
 std::optional<std::string> founding_record(const StateChanges& founding, const std::string& key) {
@@ -113,10 +113,10 @@ Result<guidance::Encrypted> PriceEncryption::encrypt(const EncryptionRequest& re
       if (proven) return std::move(proven->value);
     }
     if (names_recipient && carries_value)
-      return fail(Reason::UNAVAILABLE, "--with-proof",
-                  "no node responded, and the value cannot be encrypted without a proof of " + key +
-                      ". Where a node can be reached, run `kimberlite prove " + key +
-                      "`, and give its file with --with-proof.");
+      return fail(
+          Reason::UNAVAILABLE, "--with-proof",
+          "no node responded, and the value cannot be encrypted without a proof of " + key,
+          "Where a node can be reached, run `kimberlite prove " + key + "`, and give its file with --with-proof.");
     return founding_record(founding, key);
   });
   TRY_ASSIGN(auto encrypted, state.read([&](const StateReader& records) {

@@ -15,15 +15,16 @@ namespace {
 
 std::unexpected<Error> motion_cannot_contain(const v1::Event& event, const std::string& id, std::uint32_t version) {
   const std::string needed = std::to_string(first_version_with(RulesFeature::kMotionCarriesEvent));
-  std::string message = "under rules version " + std::to_string(version) +
-                        ", a motion cannot contain an event, so the values that you gave would be lost. Ask the Chair "
-                        "to upgrade the network to version " +
-                        needed + " or later (`kimberlite rules begin`).";
+  Explanation message(
+      "under rules version " + std::to_string(version) +
+          ", a motion cannot contain an event, so the values that you gave would be lost",
+      "Ask the Chair to upgrade the network to version " + needed + " or later (`kimberlite rules begin`).");
   const auto content = open_event(event);
   if (content && version >= event_kind_named("motion.open")->since)
-    message += " Until then, run `kimberlite motion open " + id + " --subject " + motion_subject(*content) +
-               " --closes TIME --as CODE`, and after the motion is adopted, repeat this command with --motion " + id +
-               " in place of --propose.";
+    message.add_remedy(
+        "Until then, run `kimberlite motion open " + id + " --subject " + motion_subject(*content) +
+        " --closes TIME --as CODE`, and after the motion is adopted, repeat this command with --motion " + id +
+        " in place of --propose.");
   return fail(Reason::NOT_YET_IN_FORCE, "--propose", std::move(message));
 }
 
@@ -57,10 +58,9 @@ Result<boost::json::object> event_of_motion(const std::string& motion, const Con
   v1::ProposalRecord proposal;
   v1::Event event;
   if (!value.found() || !proposal.ParseFromString(value.value()) || !event.ParseFromString(proposal.event()))
-    return fail(
-        Reason::NOT_FOUND, motion,
-        "there is no motion with this id, or the motion does not contain an event. Check the id with `kimberlite query "
-        "motions`. For a motion from before rules version 3, run the event's own command with --motion.");
+    return fail(Reason::NOT_FOUND, motion, "there is no motion with this id, or the motion does not contain an event",
+                "Check the id with `kimberlite query motions`. For a motion from before rules version 3, run the "
+                "event's own command with --motion.");
   return event_to_json(event);
 }
 

@@ -64,7 +64,8 @@ Result<void> check_signed_digests(const EventContent& event, const ReferencedRec
     if (const std::string name = json_name(field); text_at(signed_fields, name) != text_at(record, name))
       return fail(Reason::WRONG_STATE, name,
                   "the digest in this event does not match the digest in the ledger record " + referenced.key +
-                      ", so that record may have changed. Review the current record before you sign.");
+                      ", so that record may have changed",
+                  "Review the current record before you sign.");
   }
   return {};
 }

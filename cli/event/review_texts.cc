@@ -77,19 +77,19 @@ Result<SaltedText> save_salted_text(const json::object& content, std::string_vie
   }
   if (!chosen.empty())
     return fail(Reason::BAD_REQUEST, std::string(kFindingsFlag),
-                chosen + " has other findings, which the team may already have signed. Name a new file.");
-  return fail(Reason::BAD_REQUEST, stem + ".json",
-              "this folder has too many versions of this file. Run the command in another folder.");
+                chosen + " has other findings, which the team may already have signed", "Name a new file.");
+  return fail(Reason::BAD_REQUEST, stem + ".json", "this folder has too many versions of this file",
+              "Run the command in another folder.");
 }
 
 /// Returns the findings and the salt in a file, as the event that publishes them.
 Result<v1::ReviewPublish> read_findings_file(const std::string& file, const std::string& id) {
   const auto invalid = [&](const std::string& problem) {
-    return fail(Reason::BAD_REQUEST, std::string(kFindingsFlag),
-                file + " " + problem + ". Get the findings file from the team's leader.");
+    return fail(Reason::BAD_REQUEST, std::string(kFindingsFlag), file + " " + problem,
+                "Get the findings file from the team's leader.");
   };
   const auto text = read_text_file(file, kReviewFileBytesMax);
-  if (!text) return invalid("cannot be read: " + text.error().message);
+  if (!text) return invalid("cannot be read: " + text.error().message.text());
   const auto saved = parse_object(*text, file);
   auto findings = saved ? findings_in_file(*saved) : std::nullopt;
   if (!findings) return invalid("is not a findings file");
@@ -124,22 +124,23 @@ Result<std::optional<v1::ReviewPublish>> findings_of_report(const std::string& i
     if (!is_reported || is_published(review) || review->findings_digest() == ledger::digest_of_findings({}, ""))
       return std::nullopt;
     return fail(Reason::BAD_REQUEST, std::string(kFindingsFlag),
-                "this network keeps findings off the ledger until they are published. Give the findings file that the "
-                "team's leader has sent you.");
+                "this network keeps findings off the ledger until they are published",
+                "Give the findings file that the team's leader has sent you.");
   }
   TRY_ASSIGN(auto file, read_findings_file(options.findings_file, id));
   if (is_reported && ledger::digest_of_findings(file.findings(), file.findings_salt()) != review->findings_digest())
     return fail(Reason::BAD_REQUEST, std::string(kFindingsFlag),
                 options.findings_file +
-                    " does not match the digest of the current report, so it was changed or the report was revised. "
-                    "Get the current findings file from the team's leader.");
+                    " does not match the digest of the current report, so it was changed or the report was revised",
+                "Get the current findings file from the team's leader.");
   return file;
 }
 
 Result<v1::Event> protect_report(v1::ReviewReport report, const ReviewTextOptions& options, std::ostream& notices) {
   if (report.findings().empty() && options.findings_file.empty()) return make_event(report);
   if (!report.findings_digest().empty())
-    return fail(Reason::BAD_REQUEST, "findings_digest", "the digest follows from the findings. Give only one of them.");
+    return fail(Reason::BAD_REQUEST, "findings_digest", "the digest follows from the findings",
+                "Give only one of them.");
   if (report.findings().empty()) {
     TRY_ASSIGN(const auto file, read_findings_file(options.findings_file, report.id()));
     TRY(check_unpublished_text(file));
@@ -173,7 +174,7 @@ Result<v1::Event> protect_signature(v1::ReviewSign signature, const ReviewTextOp
   }
   if (signature.dissent().empty() || is_published(review)) return make_event(signature);
   if (!signature.dissent_digest().empty())
-    return fail(Reason::BAD_REQUEST, "dissent_digest", "the digest follows from the dissent. Give only one of them.");
+    return fail(Reason::BAD_REQUEST, "dissent_digest", "the digest follows from the dissent", "Give only one of them.");
   const json::object content = review_file_content(signature.id(), kDissentKind, signature.dissent());
   TRY_ASSIGN(const SaltedText saved, save_salted_text(content, kDissentKind, "", options, notices));
   signature.set_dissent_digest(std::string(sha256(saved.bytes).view()));
@@ -197,7 +198,7 @@ Result<v1::Event> protect_comment(v1::ReviewComment comment, const ReviewTextOpt
 Result<v1::Event> reveal_findings(const v1::ReviewPublish& publication, const ReviewTextOptions& options) {
   if (!publication.findings().empty() && options.findings_file.empty()) return make_event(publication);
   if (!publication.findings().empty())
-    return fail(Reason::BAD_REQUEST, std::string(kFindingsFlag), "the file has the findings. Omit --finding.");
+    return fail(Reason::BAD_REQUEST, std::string(kFindingsFlag), "the file has the findings", "Omit --finding.");
   TRY_ASSIGN(const auto review, proven_review(publication.id(), options));
   TRY_ASSIGN(const auto file, findings_of_report(publication.id(), review, options));
   return make_event(file.value_or(publication));

@@ -27,13 +27,15 @@ std::string outcome_of_accepted(const EventSubmission& submission) {
   return is_done ? "accepted" : "proposed";
 }
 
-std::string refusal_for_terminal(const EventSubmission& submission, const std::string& message) {
-  const bool names_correction =
-      message.contains("(event correct.") && !submission.number().empty() && submission.action() != "cert.issue";
+Explanation refusal_for_terminal(const EventSubmission& submission, const Explanation& message) {
+  const Remedy& remedy = message.remedy();
+  Explanation shown(with_commands(message.cause()),
+                    Remedy(remedy.text().transform(with_commands), remedy.corrections(), remedy.field()));
+  if (remedy.corrections().empty() || submission.number().empty() || submission.action() == "cert.issue") return shown;
   const std::string& lost = submission.event().certificate_replace().replaces();
   const std::string& number = lost.empty() ? submission.number() : lost;
-  return with_commands(message) +
-         (names_correction ? " `kimberlite correct " + number + "` lists what you can do now." : "");
+  shown.add_remedy("`kimberlite correct " + number + "` lists what you can do now.");
+  return shown;
 }
 
 ExitCode print_repeated_correction(const Context& context, const EventSubmission& submission) {
@@ -73,7 +75,7 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
     if (verdict.refusal) {
       object["reason"] = verdict.refusal->reason;
       object["field"] = verdict.refusal->field;
-      object["message"] = verdict.refusal->message;
+      object["message"] = verdict.refusal->message.text();
     } else {
       if (correction) object["correction"] = guidance::review_to_json(*correction);
       object["height"] = verdict.height;

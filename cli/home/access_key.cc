@@ -45,7 +45,7 @@ Result<KeyLocation> locate_named_key(const std::filesystem::path& keys, const st
   for (const char* kind : {"administrator-", "trader-"})
     if (!holder.empty() && !std::filesystem::exists(file, status)) file = keys / party / (kind + holder + ".key");
   if (!std::filesystem::exists(file, status))
-    return fail(Reason::BAD_REQUEST, file.string(), "the key file does not exist. Check --read-as and --home.");
+    return fail(Reason::BAD_REQUEST, file.string(), "the key file does not exist", "Check --read-as and --home.");
   return KeyLocation{party, file};
 }
 
@@ -146,7 +146,7 @@ Result<std::shared_ptr<const AccessKey>> load_officers_access_key(const GlobalOp
     if (const auto rank = key_preference(file.path())) candidates.emplace(*rank, file.path());
   for (const auto& [rank, file] : candidates)
     if (auto key = std::make_shared<const AccessKey>(party, file, genesis.chain_id); key->is_governments()) return key;
-  return fail(Reason::BAD_REQUEST, folder.string(), "this folder has no key of an office. Check --home.");
+  return fail(Reason::BAD_REQUEST, folder.string(), "this folder has no key of an office", "Check --home.");
 }
 
 }  // namespace kimberlite::cli

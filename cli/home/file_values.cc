@@ -20,8 +20,8 @@ Result<std::string> resolve_file_value(const google::protobuf::FieldDescriptor& 
   std::error_code status;
   if (!std::filesystem::is_regular_file(text, status)) {
     if (from_hex(text)) return text;
-    return fail(Reason::BAD_REQUEST, json_name(field),
-                "the file \"" + text + "\" does not exist. Give an existing file or 64 hexadecimal digits.");
+    return fail(Reason::BAD_REQUEST, json_name(field), "the file \"" + text + "\" does not exist",
+                "Give an existing file or 64 hexadecimal digits.");
   }
   if (field.containing_type() == v1::KeyViewing::descriptor()) {
     TRY_ASSIGN(const auto key, load_viewing_key(text));

@@ -22,8 +22,8 @@ Result<std::string> read_standard_input(std::size_t bytes_max) {
     bytes.append(buffer.data(), static_cast<std::size_t>(got));
     if (bytes.size() > bytes_max)
       return fail(Reason::BAD_REQUEST, "standard input",
-                  "the input is larger than the limit of " + std::to_string(bytes_max) +
-                      " bytes. Split it into smaller parts.");
+                  "the input is larger than the limit of " + std::to_string(bytes_max) + " bytes",
+                  "Split it into smaller parts.");
   }
 }
 
@@ -31,11 +31,11 @@ Result<void> check_replaceable(const std::filesystem::path& path) {
   std::error_code ignored;
   const auto there = std::filesystem::status(path, ignored);
   if (std::filesystem::exists(there) && !std::filesystem::is_regular_file(there))
-    return fail(Reason::BAD_REQUEST, path.string(),
-                "this is not a regular file, so it will not be replaced. Choose another file name.");
+    return fail(Reason::BAD_REQUEST, path.string(), "this is not a regular file, so it will not be replaced",
+                "Choose another file name.");
   if (std::ostringstream warnings; read_stored_key(path, warnings) || is_viewing_key_file(path))
-    return fail(Reason::BAD_REQUEST, path.string(),
-                "this file contains a key and will not be overwritten. Choose another file name.");
+    return fail(Reason::BAD_REQUEST, path.string(), "this file contains a key and will not be overwritten",
+                "Choose another file name.");
   return {};
 }
 
@@ -44,9 +44,8 @@ Result<void> replace_output_file(const std::filesystem::path& path, std::string_
   std::error_code ignored;
   if (std::filesystem::is_symlink(path, ignored)) {
     if (!std::filesystem::exists(path, ignored))
-      return fail(
-          Reason::BAD_REQUEST, path.string(),
-          "this symbolic link points to a file that does not exist. Remove the link or choose another file name.");
+      return fail(Reason::BAD_REQUEST, path.string(), "this symbolic link points to a file that does not exist",
+                  "Remove the link or choose another file name.");
     return replace_output_file(std::filesystem::canonical(path), bytes);
   }
   return replace_file(path, bytes);

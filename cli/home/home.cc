@@ -144,9 +144,8 @@ Result<ClientConfig> chosen_nodes(const GlobalOptions& options) {
   if (!std::filesystem::exists(file, status)) {
     const bool knows_network = std::filesystem::exists(home_genesis(options), status);
     if (options.node.empty() && !knows_network) {
-      return fail(Reason::BAD_CONFIGURATION, file.string(),
-                  "the home folder has no client.toml. Choose a network's home folder with --home DIR, or a node with "
-                  "--node HOST:PORT.");
+      return fail(Reason::BAD_CONFIGURATION, file.string(), "the home folder has no client.toml",
+                  "Choose a network's home folder with --home DIR, or a node with --node HOST:PORT.");
     }
     // Default to the local node, on the ports that the Debian package configures.
     const std::string grpc = options.node.empty() ? kLocalNodeAddress : options.node;
@@ -205,9 +204,9 @@ Result<GenesisDocument> load_home_genesis(const GlobalOptions& options) {
   const std::filesystem::path file = home_genesis(options);
   std::error_code status;
   if (!std::filesystem::exists(file, status)) {
-    return fail(Reason::BAD_CONFIGURATION, file.string(),
-                "the home folder has no genesis document. Choose a network's home folder with --home DIR. For `verify` "
-                "and `audit`, you can use --genesis FILE instead.");
+    return fail(Reason::BAD_CONFIGURATION, file.string(), "the home folder has no genesis document",
+                "Choose a network's home folder with --home DIR. For `verify` and `audit`, you can use --genesis FILE "
+                "instead.");
   }
   return load_genesis(file);
 }

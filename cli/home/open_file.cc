@@ -95,11 +95,11 @@ Result<void> OpenFile::copy_to(const std::filesystem::path& path, mode_t mode, b
 Result<void> check_copy_target(const std::filesystem::path& path, bool may_replace) {
   std::error_code status;
   if (path.has_parent_path() && !std::filesystem::is_directory(path.parent_path(), status))
-    return fail(Reason::BAD_REQUEST, path.string(), "the folder does not exist. Create it, or choose another path.");
+    return fail(Reason::BAD_REQUEST, path.string(), "the folder does not exist", "Create it, or choose another path.");
   if (may_replace) return check_replaceable(path);
   if (!std::filesystem::exists(std::filesystem::symlink_status(path, status))) return {};
-  return fail(Reason::BAD_REQUEST, path.string(),
-              "the file already exists and will not be overwritten. Move it or choose another file name.");
+  return fail(Reason::BAD_REQUEST, path.string(), "the file already exists and will not be overwritten",
+              "Move it or choose another file name.");
 }
 
 }  // namespace kimberlite::cli

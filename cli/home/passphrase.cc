@@ -43,11 +43,10 @@ Result<SecretText> prompt_for_secret(const std::string& prompt, const std::strin
   typed.resize(std::strlen(typed.c_str()));
   SecretText text(std::move(typed));
   if (!prompted)
-    return fail(Reason::BAD_REQUEST, file,
-                "this key needs a passphrase or PIN, but there is no terminal to prompt on. Supply it in a file with "
-                "--passphrase-file.");
+    return fail(Reason::BAD_REQUEST, file, "this key needs a passphrase or PIN, but there is no terminal to prompt on",
+                "Supply it in a file with --passphrase-file.");
   if (text.view().empty())
-    return fail(Reason::BAD_REQUEST, file, "no passphrase or PIN was entered. Run the command again and enter it.");
+    return fail(Reason::BAD_REQUEST, file, "no passphrase or PIN was entered", "Run the command again and enter it.");
   return text;
 }
 
@@ -81,8 +80,8 @@ class Passphrases {
     if (source_.empty()) return prompt_for_secret(warning + "Hardware token PIN for " + printable(file) + ": ", file);
     if (last_try)
       return fail(Reason::BAD_REQUEST, file,
-                  "one more wrong PIN locks the token, so the PIN in " + source_ +
-                      " was not tried. Run the command on a terminal without --passphrase-file, and type the PIN.");
+                  "one more wrong PIN locks the token, so the PIN in " + source_ + " was not tried",
+                  "Run the command on a terminal without --passphrase-file, and type the PIN.");
     TRY_ASSIGN(const auto text, lines());
     return copy_of(text.substr(0, text.find('\n')));
   }
@@ -93,9 +92,8 @@ class Passphrases {
     TRY_ASSIGN(const auto text, lines());
     const std::string_view last = text.substr(text.rfind('\n') + 1);
     if (const std::string fault = new_passphrase_problem(last); !fault.empty())
-      return fail(Reason::BAD_REQUEST, source_,
-                  "the last line cannot be used as the new passphrase, because " + fault +
-                      ". Put a different passphrase on that line.");
+      return fail(Reason::BAD_REQUEST, source_, "the last line cannot be used as the new passphrase, because " + fault,
+                  "Put a different passphrase on that line.");
     return copy_of(last);
   }
 
@@ -113,9 +111,8 @@ class Passphrases {
     const auto read = read_key_text(pin_file, kSourceBytesMax);
     const SecretText text = normalize_lines(read ? read->text.view() : "");
     if (text.view().empty())
-      return fail(Reason::BAD_REQUEST, "pin-source",
-                  "the file is empty or cannot be read. Name a file whose first line is the PIN, or remove pin-source "
-                  "from the URI.");
+      return fail(Reason::BAD_REQUEST, "pin-source", "the file is empty or cannot be read",
+                  "Name a file whose first line is the PIN, or remove pin-source from the URI.");
     return copy_of(text.view().substr(0, text.view().find('\n')));
   }
 
@@ -125,8 +122,8 @@ class Passphrases {
       TRY_ASSIGN(const auto typed, prompt_for_secret((tries == 0 ? "" : "Wrong passphrase. ") + prompt, file));
       if (auto opened = open_protected_key(key, typed.view())) return *std::move(opened);
     }
-    return fail(Reason::BAD_REQUEST, file,
-                "the passphrase was wrong on every attempt. Check the passphrase and run the command again.");
+    return fail(Reason::BAD_REQUEST, file, "the passphrase was wrong on every attempt",
+                "Check the passphrase and run the command again.");
   }
 
   Result<SecretKey> open_from_source(const ProtectedKey& key, const std::string& file) {
@@ -138,10 +135,8 @@ class Passphrases {
       if (&*std::ranges::find(readings, reading) != &reading) continue;  // Each attempt is slow, so repeat none.
       if (auto opened = open_protected_key(key, reading)) return *std::move(opened);
     }
-    return fail(
-        Reason::BAD_REQUEST, file,
-        "the first line of " + source_ +
-            " is not the passphrase of this key. Correct that line, or omit --passphrase-file to type the passphrase.");
+    return fail(Reason::BAD_REQUEST, file, "the first line of " + source_ + " is not the passphrase of this key",
+                "Correct that line, or omit --passphrase-file to type the passphrase.");
   }
 
   static Result<SecretText> choose_from_terminal(const std::string& file) {
@@ -159,8 +154,8 @@ class Passphrases {
       if (again.view() == typed->view()) return typed;
       before = "The passphrases do not match. ";
     }
-    return fail(Reason::BAD_REQUEST, file,
-                "no valid new passphrase was entered, so nothing was changed. Run the command again.");
+    return fail(Reason::BAD_REQUEST, file, "no valid new passphrase was entered, so nothing was changed",
+                "Run the command again.");
   }
 
   /// Returns the passphrase file's content as normalize_lines() does. Caches it, because a pipe can be read only once.
@@ -168,9 +163,8 @@ class Passphrases {
     if (!lines_) {
       auto read = read_key_text(source_, kSourceBytesMax);
       if (!read)
-        return fail(Reason::BAD_REQUEST, "--passphrase-file",
-                    source_ + " cannot be read, or is too large. The limit is two lines of " +
-                        std::to_string(kPassphraseBytesMax) +
+        return fail(Reason::BAD_REQUEST, "--passphrase-file", source_ + " cannot be read, or is too large",
+                    "The limit is two lines of " + std::to_string(kPassphraseBytesMax) +
                         " bytes each. Check the file's path, permissions and contents.");
       if (read->world_readable)
         std::cerr << "warning: every user of this machine can read the passphrase in " << source_

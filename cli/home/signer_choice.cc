@@ -29,8 +29,8 @@ Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& w
     if (participant.unconnected())
       return fail(
           Reason::BAD_REQUEST, "--as",
-          absl::StrCat(party, " was not connected when the network began, and the home folder has no key of ", party,
-                       ". Check the number's prefix, or name a connected participant with --as. To enter a printed "
+          absl::StrCat(party, " was not connected when the network began, and the home folder has no key of ", party),
+          absl::StrCat("Check the number's prefix, or name a connected participant with --as. To enter a printed "
                        "certificate of ",
                        party, ", run `kimberlite record`."));
     for (const auto& office : participant.bodies()) {
@@ -42,18 +42,17 @@ Result<std::string> first_office(const GenesisDocument& genesis, const Wallet& w
   }
   if (!first.empty()) return first;
   if (party.empty())
-    return fail(Reason::BAD_REQUEST, "actor", "no signing party was given. Set the actor field, or use --as.");
+    return fail(Reason::BAD_REQUEST, "actor", "no signing party was given", "Set the actor field, or use --as.");
   const bool known = std::ranges::any_of(genesis.genesis->participants(),
                                          [&party](const auto& participant) { return participant.code() == party; });
   if (!known) {
-    return fail(Reason::BAD_REQUEST, "actor",
-                "the genesis document has no participant \"" + party +
-                    "\". Check the code, which must be in capital letters, such as BW. For a participant that was "
-                    "admitted later, name the signing office with --office.");
+    return fail(Reason::BAD_REQUEST, "actor", "the genesis document has no participant \"" + party + "\"",
+                "Check the code, which must be in capital letters, such as BW. For a participant that was admitted "
+                "later, name the signing office with --office.");
   }
   return fail(Reason::BAD_REQUEST, "--office",
-              "the genesis document lists no office of " + party +
-                  " that may sign this event. Name the signing office with --office.");
+              "the genesis document lists no office of " + party + " that may sign this event",
+              "Name the signing office with --office.");
 }
 
 /// Returns the party's offices whose keys are in the wallet, and that the genesis document does not list.
@@ -152,9 +151,10 @@ Result<Signer> SignerChoice::root_or_substitute(const std::string& party, const 
   const EventKind& kind = *event_kind_named(event_name(event));
   if (!office.empty() && schema_lists_signer(kind, v1::EventOption::ANY_BODY, kNewestRulesVersion)) {
     if (schema_lists_signer(kind, v1::EventOption::ANY_BODY, rules_version)) return wallet_.office(party, office);
-    return fail(Reason::NOT_YET_IN_FORCE, "--office",
-                "an office cannot sign " + std::string(kind.name) + " under rules version " +
-                    std::to_string(rules_version) + ". Omit --office, and sign with the participant's root key.");
+    return fail(
+        Reason::NOT_YET_IN_FORCE, "--office",
+        "an office cannot sign " + std::string(kind.name) + " under rules version " + std::to_string(rules_version),
+        "Omit --office, and sign with the participant's root key.");
   }
   // The root key is usually stored offline, so fall back to a delegate's key where the event allows it.
   auto own = wallet_.top_level_key(party);

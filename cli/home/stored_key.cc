@@ -37,27 +37,27 @@ Result<StoredKey> key_of_line(std::string_view line, const std::string& name) {
     auto key = decode_key(line.substr(kKeyLinePrefix.size()));
     if (!key)
       return fail(Reason::BAD_REQUEST, name,
-                  "the key file is damaged, because its seed is not 32 bytes in canonical base64. Restore the file "
-                  "from a backup.");
+                  "the key file is damaged, because its seed is not 32 bytes in canonical base64",
+                  "Restore the file from a backup.");
     return StoredKey{*std::move(key), {}};
   }
   if (line.starts_with(kProtectedKeyLinePrefix)) {
     const auto key = decode_protected_key(line.substr(kProtectedKeyLinePrefix.size()));
     if (!key)
       return fail(Reason::BAD_REQUEST, name,
-                  "the key file is damaged, because its encrypted key is not 76 bytes in canonical base64. Restore the "
-                  "file from a backup.");
+                  "the key file is damaged, because its encrypted key is not 76 bytes in canonical base64",
+                  "Restore the file from a backup.");
     return StoredKey{*key, {}};
   }
   if (line.starts_with(kTokenLinePrefix)) return StoredKey{std::string(line.substr(kTokenLinePrefix.size())), {}};
   if (line.starts_with(kViewingKeyLinePrefix))
     return fail(Reason::BAD_REQUEST, name,
-                "this file contains a viewing key, which only decrypts values, but a signing key is needed. Give a "
-                "file from keys/.");
+                "this file contains a viewing key, which only decrypts values, but a signing key is needed",
+                "Give a file from keys/.");
   return fail(Reason::BAD_REQUEST, name,
               "each line of a key file must be a comment, \"kimberlite-key-v1 SEED\", \"kimberlite-key-passphrase-v1 "
-              "...\" or \"kimberlite-key-token-v1 URI\". Check that this is a key file, and that no e-mail program or "
-              "editor wrapped its lines.");
+              "...\" or \"kimberlite-key-token-v1 URI\"",
+              "Check that this is a key file, and that no e-mail program or editor wrapped its lines.");
 }
 
 /// Returns the key line and the public key comment of a key file. Encrypts the key if `passphrase` is not null.
@@ -96,16 +96,16 @@ Result<StoredKey> parse_key_file(std::string_view text, const std::string& name)
         commented_public_key = PublicKey::from_bytes(*bytes);
     if (is_comment_or_blank(line)) continue;
     if (stored && !line.starts_with("kimberlite-key-"))
-      return fail(Reason::BAD_REQUEST, name,
-                  "a line after the key is not a comment. If an e-mail program or editor wrapped a long line, join "
-                  "its parts again. Otherwise begin the line with #.");
+      return fail(
+          Reason::BAD_REQUEST, name, "a line after the key is not a comment",
+          "If an e-mail program or editor wrapped a long line, join its parts again. Otherwise begin the line with #.");
     if (stored)
-      return fail(Reason::BAD_REQUEST, name, "the file contains more than one key. Put each key in its own file.");
+      return fail(Reason::BAD_REQUEST, name, "the file contains more than one key", "Put each key in its own file.");
     auto key = key_of_line(line, name);
     if (!key) return key;
     stored = *std::move(key);
   }
-  if (!stored) return fail(Reason::BAD_REQUEST, name, "the file contains no key. Check that this is a key file.");
+  if (!stored) return fail(Reason::BAD_REQUEST, name, "the file contains no key", "Check that this is a key file.");
   stored->commented_public_key = commented_public_key;
   return *std::move(stored);
 }
@@ -114,8 +114,8 @@ Result<StoredKey> read_stored_key(const std::filesystem::path& path, std::ostrea
   if (auto readable = check_file(path, kKeyFileBytesMax); !readable) {
     // Report a missing file as BAD_REQUEST, because NOT_FOUND means that the ledger lacks a record.
     const bool missing = readable.error().reason == Reason::NOT_FOUND;
-    return missing ? fail(Reason::BAD_REQUEST, readable.error().field,
-                          "the key file does not exist. Check the path and --home.")
+    return missing ? fail(Reason::BAD_REQUEST, readable.error().field, "the key file does not exist",
+                          "Check the path and --home.")
                    : std::unexpected(readable.error());
   }
   const auto file = read_key_text(path, kKeyFileBytesMax);
@@ -172,9 +172,9 @@ Result<void> rewrite_key(const std::filesystem::path& path, const SecretKey& key
   // That would be the key's only copy, so it must not be overwritten.
   TRY_ASSIGN(const auto there, load_key(file));
   if (there.public_key() != key.public_key())
-    return fail(
-        Reason::BAD_REQUEST, path.string(),
-        "the key in this file was replaced while the command ran, so the file was not changed. Run the command again.");
+    return fail(Reason::BAD_REQUEST, path.string(),
+                "the key in this file was replaced while the command ran, so the file was not changed",
+                "Run the command again.");
   const auto before = read_key_text(file, kKeyFileBytesMax);
   if (!before) return fail(Reason::STORE_IO, path.string(), "the file cannot be read");
   const SecretText lines = key_lines(key, passphrase);

@@ -81,20 +81,18 @@ class TokenKey {
     TRY_ASSIGN(const auto sessions, open_sessions(uri_));
     const std::vector<TokenMatch> visible = find_public_keys(uri_, sessions);
     TRY_ASSIGN(const auto matches, visible.empty() ? find_hidden_keys(sessions) : visible);
-    if (matches.size() > 1) return uri_.error("the URI matches more than one key. Add object= or id= to select one.");
+    if (matches.size() > 1) return uri_.error("the URI matches more than one key", "Add object= or id= to select one.");
     const auto& [session, object] = matches.front();
     if (!object.public_key)
-      return uri_.error(
-          "the token does not reveal an Ed25519 public key for this key. Generate an Ed25519 key pair, and "
-          "keep both of its halves on the token.");
+      return uri_.error("the token does not reveal an Ed25519 public key for this key",
+                        "Generate an Ed25519 key pair, and keep both of its halves on the token.");
     if (public_key_ && public_key_ != object.public_key)
-      return uri_.error("the connected token has a different key than before. Insert the original card.");
+      return uri_.error("the connected token has a different key than before", "Insert the original card.");
     TRY(log_in(*session));
     std::vector<TokenObject> halves = other_halves(object, session->find_keys(CKO_PRIVATE_KEY, {}));
     if (halves.size() != 1)
-      return uri_.error(
-          "the token has no single private key with the id and label of this public key. Give both halves "
-          "of the key pair an id that no other key has, with the token's own software.");
+      return uri_.error("the token has no single private key with the id and label of this public key",
+                        "Give both halves of the key pair an id that no other key has, with the token's own software.");
     private_key_ = std::move(halves.front());
     if (!private_key_.needs_pin_to_sign) unused_pin_.reset();
     public_key_ = object.public_key;
@@ -116,12 +114,11 @@ class TokenKey {
     }
     if (status != CKR_OK)
       return uri_.error("the hardware token did not sign a message of " + std::to_string(message.size()) +
-                        " bytes: " + p11_kit_strerror(status) +
-                        ". Check that the token is connected, that the key may sign, and the token's size limit.");
+                            " bytes: " + p11_kit_strerror(status),
+                        "Check that the token is connected, that the key may sign, and the token's size limit.");
     if (!verify_signature(*public_key_, message, signature))
-      return uri_.error(
-          "the token's signature is not valid for this public key. Give both halves of the key pair an id "
-          "that no other key has, with the token's own software.");
+      return uri_.error("the token's signature is not valid for this public key",
+                        "Give both halves of the key pair an id that no other key has, with the token's own software.");
     return signature;
   }
 
@@ -129,16 +126,17 @@ class TokenKey {
   /// Logs in and searches again, because some tokens show no key before that. Never returns an empty list.
   Result<std::vector<TokenMatch>> find_hidden_keys(std::vector<std::shared_ptr<TokenSession>> sessions) {
     const auto has_other_type = [this](const auto& session) { return session->has_any_key(uri_.key_attributes()); };
-    const auto other_type = uri_.error("the key that matches this URI is not an Ed25519 key. Generate an Ed25519 key.");
+    const auto other_type =
+        uri_.error("the key that matches this URI is not an Ed25519 key", "Generate an Ed25519 key.");
     if (!uri_.key_attributes().empty() && std::ranges::any_of(sessions, has_other_type)) return other_type;
     // This leaves out p11-kit's own store of CA certificates, which every URI without token= matches.
     std::erase_if(sessions, [](const auto& session) {
       return (session->flags().value_or(0) & (CKF_LOGIN_REQUIRED | CKF_USER_PIN_INITIALIZED)) == 0;
     });
     if (sessions.size() != 1)
-      return uri_.error(
-          "no connected token shows a key that matches this URI. Insert the token. If it shows its keys "
-          "only after a login, add token= or serial= to the URI, so that no other token gets its PIN.");
+      return uri_.error("no connected token shows a key that matches this URI",
+                        "Insert the token. If it shows its keys only after a login, add token= or serial= to the URI, "
+                        "so that no other token gets its PIN.");
     const std::shared_ptr<TokenSession>& session = sessions.front();
     TRY(log_in(*session));
     std::vector<TokenMatch> matches = find_public_keys(uri_, sessions);
@@ -150,7 +148,7 @@ class TokenKey {
     }
     if (!matches.empty()) return matches;
     if (has_other_type(session)) return other_type;
-    return uri_.error("the token has no key that matches this URI. List its keys with the token's own software.");
+    return uri_.error("the token has no key that matches this URI", "List its keys with the token's own software.");
   }
 
   Result<void> log_in(const TokenSession& session) {
@@ -183,14 +181,14 @@ class TokenKey {
   Result<void> present_pin(const TokenSession& session, CK_USER_TYPE user) {
     std::optional<Error>& rejection = process_tokens().rejection;
     if (rejection) return std::unexpected(*rejection);
-    const auto reject = [&](std::string why) {
-      return std::unexpected(rejection.emplace(uri_.error(std::move(why)).error()));
+    const auto reject = [&](std::string_view cause, Remedy remedy) {
+      return std::unexpected(rejection.emplace(uri_.error(cause, std::move(remedy)).error()));
     };
-    const auto removed = uri_.error("the hardware token was removed. Insert it, and try again.");
+    const auto removed = uri_.error("the hardware token was removed", "Insert it, and try again.");
     const auto flags = session.flags();
     if (!flags) return removed;
     if ((*flags & CKF_USER_PIN_LOCKED) != 0)
-      return reject("the token's PIN is locked. Unlock it with the tool that came with the token.");
+      return reject("the token's PIN is locked", "Unlock it with the tool that came with the token.");
     TRY_ASSIGN(auto pin, obtain_pin(session, *flags));
     // PKCS#11 declares the PIN as writable, but no module changes it.
     auto* digits = pin ? reinterpret_cast<unsigned char*>(const_cast<char*>(pin->view().data())) : nullptr;
@@ -198,9 +196,9 @@ class TokenKey {
     if (status == CKR_DEVICE_REMOVED || status == CKR_TOKEN_NOT_PRESENT || status == CKR_SESSION_HANDLE_INVALID)
       return removed;
     if (status != CKR_OK && status != CKR_USER_ALREADY_LOGGED_IN)
-      return reject(std::string("the hardware token rejected the PIN: ") + p11_kit_strerror(status) +
-                    ". The PIN was tried only once. Check it before you run the command again, because a few wrong "
-                    "PINs lock the token.");
+      return reject(std::string("the hardware token rejected the PIN: ") + p11_kit_strerror(status),
+                    "The PIN was tried only once. Check it before you run the command again, because a few wrong PINs "
+                    "lock the token.");
     // The PIN of a login also authorizes the first signature, so that one signature needs only one prompt.
     if (pin && user == CKU_USER) unused_pin_.emplace(*std::move(pin));
     return {};

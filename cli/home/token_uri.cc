@@ -88,12 +88,12 @@ Result<TokenUri> TokenUri::parse(std::string_view text) {
   const SecretText terminated{std::string(text)};
   // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): the view covers a whole std::string.
   if (p11_kit_uri_parse(terminated.view().data(), P11_KIT_URI_FOR_ANY, uri.parsed_.get()) != P11_KIT_URI_OK)
-    return fail(Reason::BAD_REQUEST, "URI",
-                "this is not a valid PKCS#11 URI. Use a URI such as \"pkcs11:token=Ministry;object=root\".");
+    return fail(Reason::BAD_REQUEST, "URI", "this is not a valid PKCS#11 URI",
+                "Use a URI such as \"pkcs11:token=Ministry;object=root\".");
   if (p11_kit_uri_any_unrecognized(uri.parsed_.get()) != 0)
     return fail(Reason::BAD_REQUEST, "URI",
-                "the URI has an attribute that RFC 7512 does not define, or a value that is too long. Check the "
-                "spelling, and put module-path, module-name and pin-source after a \"?\".");
+                "the URI has an attribute that RFC 7512 does not define, or a value that is too long",
+                "Check the spelling, and put module-path, module-name and pin-source after a \"?\".");
   uri.text_ = without_secrets(text);
   return uri;
 }
@@ -121,8 +121,8 @@ std::vector<CK_ATTRIBUTE> TokenUri::key_attributes() const {
   return attributes;
 }
 
-std::unexpected<Error> TokenUri::error(std::string why) const {
-  return fail(Reason::BAD_REQUEST, text_, std::move(why));
+std::unexpected<Error> TokenUri::error(std::string_view cause, Remedy remedy) const {
+  return fail(Reason::BAD_REQUEST, text_, cause, std::move(remedy));
 }
 
 Result<std::vector<CK_FUNCTION_LIST*>> TokenUri::load_modules() const {
@@ -132,22 +132,22 @@ Result<std::vector<CK_FUNCTION_LIST*>> TokenUri::load_modules() const {
     if (const char* name = p11_kit_uri_get_module_name(parsed_.get()))
       std::erase_if(modules, [name](CK_FUNCTION_LIST* module) { return !has_module_name(module, name); });
     if (!modules.empty()) return modules;
-    return error(
-        "no matching PKCS#11 module is registered with p11-kit. Install the token's module, and register it or add "
-        "?module-path=FILE to the URI.");
+    return error("no matching PKCS#11 module is registered with p11-kit",
+                 "Install the token's module, and register it or add ?module-path=FILE to the URI.");
   }
   std::error_code missing;
   const auto file = std::filesystem::canonical(path, missing);
   if (missing || !is_installed_software(file))
     return error("module-path must name an existing file in /usr, in /opt, or in the folder that the variable " +
-                 std::string(kModuleFolderVariable) + " names. Check the path.");
+                     std::string(kModuleFolderVariable) + " names",
+                 "Check the path.");
   static std::map<std::string, CK_FUNCTION_LIST*> loaded;
   CK_FUNCTION_LIST*& module = loaded[file.string()];
   if (module == nullptr) module = p11_kit_module_load(file.c_str(), 0);
   const CK_RV status = module == nullptr ? CKR_GENERAL_ERROR : p11_kit_module_initialize(module);
   if (status != CKR_OK && status != CKR_CRYPTOKI_ALREADY_INITIALIZED)
-    return error(
-        "the file in module-path cannot be loaded as a PKCS#11 module. Check it with the token's own software.");
+    return error("the file in module-path cannot be loaded as a PKCS#11 module",
+                 "Check it with the token's own software.");
   return std::vector{module};
 }
 
@@ -170,9 +170,9 @@ Result<std::vector<TokenSlot>> TokenUri::find_tokens() const {
     for (const CK_SLOT_ID slot : slots_with_token(module))
       if (matches(module, slot)) tokens.push_back({module, slot});
   if (tokens.empty())
-    return error(
-        "no connected hardware token matches this URI. Insert the card or plug in the token, and try again. If it is "
-        "connected, check the URI, and that the token's module is registered with p11-kit.");
+    return error("no connected hardware token matches this URI",
+                 "Insert the card or plug in the token, and try again. If it is connected, check the URI, and that the "
+                 "token's module is registered with p11-kit.");
   return tokens;
 }
 

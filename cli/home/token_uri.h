@@ -40,7 +40,7 @@ class TokenUri {
   [[nodiscard]] Result<std::vector<TokenSlot>> find_tokens() const;
 
   /// Returns a BAD_REQUEST error about this URI.
-  [[nodiscard]] std::unexpected<Error> error(std::string why) const;
+  [[nodiscard]] std::unexpected<Error> error(std::string_view cause, Remedy remedy) const;
 
  private:
   TokenUri() : parsed_(p11_kit_uri_new(), p11_kit_uri_free) {}

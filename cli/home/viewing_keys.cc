@@ -40,15 +40,14 @@ bool is_viewing_key_file(const std::filesystem::path& file) {
 Result<ViewingKey> load_viewing_key(const std::filesystem::path& file) {
   const auto content = check_file(file, kKeyFileBytesMax) ? read_key_text(file, kKeyFileBytesMax) : std::nullopt;
   if (!content)
-    return fail(Reason::BAD_REQUEST, file.string(),
-                "the viewing key file does not exist or cannot be read. Check the path and its permissions.");
+    return fail(Reason::BAD_REQUEST, file.string(), "the viewing key file does not exist or cannot be read",
+                "Check the path and its permissions.");
   if (auto key = ViewingKey::parse(content->text.view())) return *key;
   if (parse_key_file(content->text.view(), file.string()))
-    return fail(Reason::BAD_REQUEST, file.string(),
-                "this file contains a signing key, but a viewing key is needed. Give a file from viewing-keys/, or "
-                "create one with `kimberlite keys new FILE --viewing`.");
-  return fail(Reason::BAD_REQUEST, file.string(),
-              "the file is damaged, or is not a viewing key. Restore it from a backup.");
+    return fail(Reason::BAD_REQUEST, file.string(), "this file contains a signing key, but a viewing key is needed",
+                "Give a file from viewing-keys/, or create one with `kimberlite keys new FILE --viewing`.");
+  return fail(Reason::BAD_REQUEST, file.string(), "the file is damaged, or is not a viewing key",
+              "Restore it from a backup.");
 }
 
 Result<void> save_viewing_key(const std::filesystem::path& file, const ViewingKey& key) {
@@ -58,8 +57,8 @@ Result<void> save_viewing_key(const std::filesystem::path& file, const ViewingKe
     if (const auto there = load_viewing_key(file); there && there->public_key() == key.public_key())
       return sync_to_disk(folder);
     return fail(Reason::BAD_REQUEST, file.string(),
-                "the file already exists with other content, and will not be overwritten. Rename it, because it may "
-                "open earlier values, and run the command again.");
+                "the file already exists with other content, and will not be overwritten",
+                "Rename it, because it may open earlier values, and run the command again.");
   }
   TRY(make_folder(folder, kSecretFolderMode));
   TRY_ASSIGN(UnfinishedFile saved, UnfinishedFile::create(file, kSecretMode));

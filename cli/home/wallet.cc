@@ -97,11 +97,11 @@ Result<Signer> Wallet::only_key_of_kind(const std::string& party, const std::str
   if (names.size() == 1) return signer(party, *names.begin());
   const std::string noun = kind == "body" ? "office" : kind;
   const std::string option = kind == "trader" ? "--trader" : "--office";
-  return fail(Reason::BAD_REQUEST, option,
-              names.empty() ? "the home folder has no " + noun + " key for " + party +
-                                  ". Choose the home folder that contains the key with --home."
-                            : "the home folder has more than one " + noun + " key for " + party +
-                                  ". Name the signer with " + option + ".");
+  if (names.empty())
+    return fail(Reason::BAD_REQUEST, option, "the home folder has no " + noun + " key for " + party,
+                "Choose the home folder that contains the key with --home.");
+  return fail(Reason::BAD_REQUEST, option, "the home folder has more than one " + noun + " key for " + party,
+              "Name the signer with " + option + ".");
 }
 
 Result<Signer> Wallet::key_from_file(const std::string& party, const std::string& file) {

@@ -83,8 +83,8 @@ int limit_unsent_bytes(void* /*unused*/, curl_socket_t socket, curlsocktype /*un
 
 Error response_too_large(std::string url, std::uint64_t bytes_max) {
   return {Reason::UNAVAILABLE, std::move(url),
-          absl::StrCat("the response is larger than the limit of ", bytes_max,
-                       " bytes. Check that the address is correct, or use another node or mirror.")};
+          absl::StrCat("the response is larger than the limit of ", bytes_max, " bytes"),
+          "Check that the address is correct, or use another node or mirror."};
 }
 
 /// One request and its response. libcurl's callbacks refer to this object, so it must not move.
@@ -98,9 +98,8 @@ class HttpClient::Transfer {
 
   void begin(bool only_connects) {
     if (!client_.server_) {
-      record_failure(
-          "the address is not in the form HOST:PORT. Correct it, and put an IPv6 address in brackets, as in "
-          "[::1]:7301.");
+      record_failure(Explanation("the address is not in the form HOST:PORT",
+                                 "Correct it, and put an IPv6 address in brackets, as in [::1]:7301."));
       has_ended_ = true;
       return;
     }
@@ -315,7 +314,7 @@ class HttpClient::Transfer {
   }
 
   /// Keeps the first failure, which is the cause of any later one. Returns false.
-  bool record_failure(std::string message) {
+  bool record_failure(Explanation message) {
     if (!response_.failure)
       response_.failure = Error{Reason::UNAVAILABLE, client_.url_of(request_.target), std::move(message)};
     return false;
@@ -329,7 +328,7 @@ class HttpClient::Transfer {
     return uploaded_bytes_ > 0 ? "the upload was interrupted" : "no response";
   }
 
-  [[nodiscard]] std::string proxy_advice(long status) const {
+  [[nodiscard]] Remedy proxy_advice(long status) const {
     if (status != kProxyLoginRequired)
       return "Check that the node is running and that the proxy allows CONNECT to this port, or list the node in "
              "no_proxy.";
@@ -339,14 +338,14 @@ class HttpClient::Transfer {
     return "Put your user name and password into https_proxy, as in http://USER:PASSWORD@HOST:PORT.";
   }
 
-  [[nodiscard]] std::string explain(CURLcode code) const {
+  [[nodiscard]] Explanation explain(CURLcode code) const {
     const std::string details = printable(details_.front() != '\0' ? details_.data() : curl_easy_strerror(code));
-    if (is_tls_error(code)) return "cannot establish a TLS connection: " + details + ". " + kTlsAdvice;
+    if (is_tls_error(code)) return {"cannot establish a TLS connection: " + details, kTlsAdvice};
     if (const long status = info(CURLINFO_HTTP_CONNECTCODE); status != 0 && status / 100 != 2)
-      return absl::StrCat(failed_step(), ": the proxy responded with HTTP status ", status, ". ", proxy_advice(status));
+      return {absl::StrCat(failed_step(), ": the proxy responded with HTTP status ", status), proxy_advice(status)};
     const bool was_closed = code == CURLE_GOT_NOTHING || (code == CURLE_RECV_ERROR && head_bytes_ == 0);
     if (was_closed && client_.tls_.empty() && uploaded_bytes_ == 0)
-      return absl::StrCat(failed_step(), ": ", details, ". ", kMissingTlsAdvice);
+      return {absl::StrCat(failed_step(), ": ", details), kMissingTlsAdvice};
     const auto system_error = static_cast<int>(code == CURLE_COULDNT_CONNECT ? info(CURLINFO_OS_ERRNO) : 0);
     return failed_step() + ": " + (system_error != 0 ? std::generic_category().message(system_error) : details);
   }

@@ -27,7 +27,7 @@ constexpr const char* kLoopbackEntries = "localhost,127.0.0.0/8,::1,";
 /// What is known about the way to one server.
 struct Route {
   std::optional<bool> uses_proxy;  ///< nullopt while neither way has worked
-  std::string failure;
+  Explanation failure;
 };
 
 struct Routes {
@@ -115,11 +115,11 @@ std::optional<WebProxy> proxy_for(const HttpAuthority& server) {
   return route.uses_proxy.value_or(true) ? proxy : std::nullopt;
 }
 
-std::string proxy_failure(const std::string& server) {
+Explanation proxy_failure(const std::string& server) {
   Routes& routes = process_routes();
   const std::lock_guard lock(routes.mutex);
   const auto route = routes.by_server.find(server);
-  return route == routes.by_server.end() ? "" : route->second.failure;
+  return route == routes.by_server.end() ? Explanation() : route->second.failure;
 }
 
 }  // namespace kimberlite::cli

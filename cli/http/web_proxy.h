@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "proto/base/explanation.h"
 #include "proto/base/http_url.h"
 
 namespace kimberlite::cli {
@@ -37,7 +38,8 @@ void disable_grpc_proxy_exceptions();
 /// building. The first call for a server may take twice kRouteProbeTimeoutMs. REQUIRES: `server` has a port.
 std::optional<WebProxy> proxy_for(const HttpAuthority& server);
 
-/// Returns why the proxy could not reach the server at "HOST:PORT" in the last call of proxy_for(), or an empty string.
-std::string proxy_failure(const std::string& server);
+/// Returns why the proxy could not reach the server at "HOST:PORT" in the last call of proxy_for(), or an empty
+/// explanation.
+Explanation proxy_failure(const std::string& server);
 
 }  // namespace kimberlite::cli

@@ -217,7 +217,8 @@ Result<Result<Encrypted>> ConfidentialImport::prepare(const Signer& signer, Time
   if (has_plaintext_price(result.event))
     return fail(Reason::PROOF_INVALID, "node",
                 "the node denies that this network keeps prices confidential, which contradicts genesis.json, so the "
-                "price was not sent. Choose another node with --node.");
+                "price was not sent",
+                "Choose another node with --node.");
   for (const auto& [commitment, seed] : result.seeds()) seeds_.add_seed(commitment, seed);
   return encrypted;
 }

@@ -148,9 +148,9 @@ Result<v1::Event> EventCompletion::void_before_recording(const std::string& part
     return fail(Reason::MALFORMED_NUMBER, "--replaces", invalid_number_message(replaced));
   TRY_ASSIGN(const auto version, rules_version(party));
   if (has_feature(version, RulesFeature::kCorrections))
-    return fail(Reason::BAD_REQUEST, "--replaces",
-                "this network corrects a record in place. Run `kimberlite correct certificate`. If the number was "
-                "mistyped, record the right one first, and then run `kimberlite correct cancel`.");
+    return fail(Reason::BAD_REQUEST, "--replaces", "this network corrects a record in place",
+                "Run `kimberlite correct certificate`. If the number was mistyped, record the right one first, and "
+                "then run `kimberlite correct cancel`.");
   TRY_ASSIGN(const auto record, find_certificate(party, replaced, false));
   v1::CertificateVoidRecord voiding;
   voiding.set_number(record.number());

@@ -48,7 +48,7 @@ void print_check_faults(const std::vector<LineResult>& faults, bool has_recorded
   Table table{{">line", "event", "reason", "field", "message"}};
   for (const auto& fault : faults)
     if (fault.has_recorded == has_recorded)
-      table.add({std::to_string(fault.line), fault.action, fault.reason, fault.field, fault.message});
+      table.add({std::to_string(fault.line), fault.action, fault.reason, fault.field, fault.message.text()});
   table.print(out);
 }
 
@@ -61,7 +61,7 @@ json::object ImportCheck::to_json() const {
                                 {"action", fault.action},
                                 {"reason", fault.reason},
                                 {"field", fault.field},
-                                {"message", fault.message},
+                                {"message", fault.message.text()},
                                 {"stops", json::value_from(fault.advice.stops)}});
   }
   json::object result{{"can_be_sent", can_be_sent},     {"on_ledger", on_ledger},    {"left_out", left_out},
@@ -133,8 +133,9 @@ ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& opt
         is_event ? shape_fault(line, options.default_actor)
                  : Error{Reason::BAD_REQUEST, "action",
                          line.action.empty()
-                             ? "the row does not name an event. Enter one, such as cert.ship, in the event column."
-                             : "this event is unknown. Run `kimberlite help events` for a list."};
+                             ? Explanation("the row does not name an event",
+                                           "Enter one, such as cert.ship, in the event column.")
+                             : Explanation("this event is unknown", "Run `kimberlite help events` for a list.")};
     const bool is_sound = !fault;
     if (is_sound && choice != nullptr) fault = key_fault(*choice, line, options.default_actor);
     if (!fault && line.event) add_uncompleted(line, options.default_actor, check.review);

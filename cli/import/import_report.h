@@ -15,6 +15,7 @@
 #include "cli/terminal/exit_code.h"
 #include "node/guidance/concerns/advice.h"
 #include "proto/base/error.h"
+#include "proto/base/explanation.h"
 
 namespace kimberlite::cli {
 
@@ -31,7 +32,7 @@ struct LineResult {
   LineOutcome outcome{};
   std::string reason;  ///< reason code, if the line was refused
   std::string field;   ///< the invalid field, by its name in the import file
-  std::string message;
+  Explanation message;
   bool resumed = false;             ///< whether the verdict comes from an earlier run's journal
   bool on_ledger = false;           ///< whether it counts as accepted because it was already on the ledger
   std::string expected;             ///< "accepted", "refused" or "refused REASON"
@@ -42,7 +43,7 @@ struct LineResult {
   std::string correction = {};      ///< the id of the correction that it proposed or signed
 
   /// Returns "field: message", or only the message if there is no field.
-  [[nodiscard]] std::string text() const { return (field.empty() ? "" : field + ": ") + message; }
+  [[nodiscard]] std::string text() const { return (field.empty() ? "" : field + ": ") + message.text(); }
   /// Returns a key that is equal for lines with the same party and action on the same certificate.
   [[nodiscard]] std::string duplicate_key() const { return party + " " + action + " " + subject; }
 };

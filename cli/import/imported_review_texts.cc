@@ -59,8 +59,8 @@ Result<v1::Event> ReviewTexts::prepare(const StateReader& state, TimeMs ledger_t
 
 Result<v1::Event> ReviewTexts::hide_findings(v1::ReviewReport report) {
   if (!report.findings_digest().empty())
-    return fail(Reason::TEXT_IS_CONFIDENTIAL, "findings",
-                "the row has both findings and their digest. Give only one of them.");
+    return fail(Reason::TEXT_IS_CONFIDENTIAL, "findings", "the row has both findings and their digest",
+                "Give only one of them.");
   const std::string salt = new_value_seed();
   report.set_findings_digest(ledger::digest_of_findings(report.findings(), salt));
   TRY(save(kFindingsKind, report.findings_digest(), review_file_bytes(review_file_content(report), salt)));
@@ -150,8 +150,8 @@ Result<std::string> ReviewTexts::save_text(std::string_view kind, const std::str
   if (earlier.empty()) TRY(save(kind, digest, bytes));
   if (earlier.empty() || earlier == text) return digest;
   return fail(Reason::TEXT_IS_CONFIDENTIAL, kind == kDissentKind ? "dissent" : "text",
-              "another text with the same digest was imported before. Remove the digest from the row, or give the "
-              "digest of the new document.");
+              "another text with the same digest was imported before",
+              "Remove the digest from the row, or give the digest of the new document.");
 }
 
 Result<void> ReviewTexts::save(std::string_view kind, std::string_view digest, const std::string& bytes) {

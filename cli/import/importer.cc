@@ -185,7 +185,7 @@ LineResult Importer::result_without_sending(const registers::ImportLine& line) c
   } else if (!is_genesis_line(line)) {
     result.outcome = LineOutcome::kNotUnderstood;
     result.field = "action";
-    result.message = "this event is unknown. Run `kimberlite help events` for a list.";
+    result.message = Explanation("this event is unknown", "Run `kimberlite help events` for a list.");
   } else if (const auto difference = genesis_difference(line, *genesis_.genesis)) {
     result.outcome = LineOutcome::kRefused;
     result.reason = reason_name(Reason::NOT_FOUND);
@@ -384,7 +384,7 @@ Result<void> Importer::submit_follow_ups() {
       const TimeMs not_after{ledger_now().value + kNotAfterMs};
       const SignedBytes envelope = sign_event(genesis_.chain_id, *signer, next.event, not_after, random_nonce());
       TRY_ASSIGN(const auto verdict, backend_.submit(envelope, next.party));
-      if (verdict.refusal) failure = verdict.refusal->message;
+      if (verdict.refusal) failure = verdict.refusal->message.text();
     }
     completion_.note_accepted(next.event);
     ConfidentialCounts& counts = *report_.confidential;
@@ -471,12 +471,13 @@ void Importer::finish_line(ActiveLine& active, const Verdict& verdict) {
     // The rules report a printed number that fits several records as unknown.
     const auto ambiguous = std::ranges::find(result.advice.warnings, "ambiguous", &guidance::EventWarning::name);
     if (ambiguous != result.advice.warnings.end()) result.message = ambiguous->text;
-    if (result.has_recorded) result.message.insert(0, "the certificate is recorded, but its receipt was refused: ");
+    if (result.has_recorded)
+      result.message = result.message.prefixed("the certificate is recorded, but its receipt was refused: ");
     if (result.reason == reason_name(Reason::EXISTS_ALREADY) && registers::has_assigned_id(event))
-      result.message += std::string(result.message.ends_with('.') ? "" : ".") +
-                        (confidential_ ? " A row that is identical, apart from its price," : " An identical row") +
-                        " was imported before. If this row is a separate event, give it a new id in "
-                        "the column \"id\".";
+      result.message.add_remedy(
+          std::string(confidential_ ? "A row that is identical, apart from its price," : "An identical row") +
+          " was imported before. If this row is a separate event, give it a new id in "
+          "the column \"id\".");
   } else {
     accepted_.insert(result.duplicate_key());
   }

@@ -49,8 +49,8 @@ Result<bool> Importer::skip_repeated_acknowledgement(ActiveLine& active, const v
     result.reason = reason_name(Reason::ALREADY_ACKNOWLEDGED);
     result.field = "number";
     result.message =
-        "the importing trader has already acknowledged receipt, and an import does not correct that. To correct it, "
-        "run `kimberlite acknowledge`.";
+        Explanation("the importing trader has already acknowledged receipt, and an import does not correct that",
+                    "To correct it, run `kimberlite acknowledge`.");
   }
   finish_line(active);
   return true;

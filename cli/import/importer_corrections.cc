@@ -75,7 +75,7 @@ Result<void> Importer::report_corrections() {
       return guidance::unfinished_correction(state, ledger_now(), result.correction);
     }));
     if (unfinished) {
-      result.advice.warnings.push_back({unfinished->why, unfinished->values, unfinished->cause.message});
+      result.advice.warnings.push_back({unfinished->why, unfinished->values, unfinished->cause.message.text()});
       result.outcome = LineOutcome::kNotInEffect;
     }
     report_line(line, std::move(result));

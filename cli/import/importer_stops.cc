@@ -1,6 +1,7 @@
 // The steps of Importer that assess a line's goods, and leave the line out if a stop applies.
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/strip.h>
 
 #include <algorithm>
 #include <iterator>
@@ -18,24 +19,27 @@
 namespace kimberlite::cli {
 namespace {
 
-std::string stop_message(const LineResult& result) {
+Explanation stop_message(const LineResult& result) {
   const guidance::Advice& advice = result.advice;
-  std::string message = result.has_recorded ? "The certificate is recorded, but its receipt is not confirmed. " : "";
+  std::vector<std::string> causes;
+  if (result.has_recorded) causes.emplace_back("The certificate is recorded, but its receipt is not confirmed");
+  const auto add_stop = [&](const std::string& text) {
+    causes.push_back(absl::StrCat("STOP: ", absl::StripSuffix(text, ".")));
+  };
   for (const guidance::Concern& concern : advice.concerns.list) {
     if (concern.level != guidance::ConcernLevel::kStop || std::ranges::count(advice.stops, concern.code()) == 0)
       continue;
-    const std::string text = guidance::describe(concern);
-    absl::StrAppend(&message, "STOP: ", text, text.ends_with('.') ? " " : ". ");
+    add_stop(guidance::describe(concern));
   }
   for (const guidance::EventWarning& warning : advice.warnings)
     if (std::ranges::count(kStoppingWarnings, warning.name) > 0 && std::ranges::count(advice.stops, warning.name) > 0)
-      absl::StrAppend(&message, "STOP: ", warning.text, warning.text.ends_with('.') ? " " : ". ");
+      add_stop(warning.text);
   const std::vector<std::string> codes(advice.stops.begin(), advice.stops.end());
-  absl::StrAppend(&message, "To send the row anyway, add --despite ", absl::StrJoin(codes, ","));
+  std::string remedy = "To send the row anyway, add --despite " + absl::StrJoin(codes, ",");
   // The answer depends on each row's date, so it must not cover the whole file.
   if (std::ranges::count(advice.stops, guidance::kOpeningLot) > 0)
-    absl::StrAppend(&message, " --lines ", result.line, "..", result.line);
-  return message + ".";
+    absl::StrAppend(&remedy, " --lines ", result.line, "..", result.line);
+  return {absl::StrJoin(causes, ". "), remedy + "."};
 }
 
 RefusalText refusal_text_of(const Error& error) {

@@ -15,6 +15,7 @@
 
 #include "cli/home/files.h"
 #include "proto/base/encoding.h"
+#include "proto/text/error_json.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
@@ -62,7 +63,7 @@ Verdict verdict_of(const json::object& record, const std::string& envelope) {
                   .log_index = number_at(record, "log_index"),
                   .refusal = {}};
   if (text_at(record, "outcome") == "refused")
-    verdict.refusal = RefusalText{text_at(record, "reason"), text_at(record, "field"), text_at(record, "message")};
+    verdict.refusal = RefusalText{text_at(record, "reason"), text_at(record, "field"), explanation_in(record)};
   return verdict;
 }
 
@@ -158,8 +159,8 @@ Result<void> ImportJournal::lock() {
   lock_.reset(new int(descriptor));
   if (::flock(descriptor, LOCK_EX | LOCK_NB) == 0) return {};
   if (errno == EWOULDBLOCK)
-    return fail(Reason::BAD_REQUEST, path_.string(),
-                "another process is importing this file. Wait for that process to finish, or stop it.");
+    return fail(Reason::BAD_REQUEST, path_.string(), "another process is importing this file",
+                "Wait for that process to finish, or stop it.");
   return fail(Reason::STORE_IO, path_.string(), std::string("cannot lock the import journal: ") + std::strerror(errno));
 }
 
@@ -179,9 +180,8 @@ Result<void> ImportJournal::read(const std::string& text, const Digest& file, co
     rest.remove_prefix(end + 1);
     if (first) {
       if (row != header(file, chain_id)) {
-        return fail(
-            Reason::BAD_REQUEST, path_.string(),
-            "this import journal belongs to another file or network. Move it out of the folder, then import again.");
+        return fail(Reason::BAD_REQUEST, path_.string(), "this import journal belongs to another file or network",
+                    "Move it out of the folder, then import again.");
       }
       first = false;
       continue;
@@ -195,8 +195,8 @@ Result<void> ImportJournal::read_record(std::string_view row, const std::filesys
   json::error_code error;
   const auto value = json::parse(row, error);
   if (error || !value.is_object())
-    return fail(Reason::BAD_REQUEST, path.string(),
-                "a record in this import journal is damaged. Move the journal out of the folder, then import again.");
+    return fail(Reason::BAD_REQUEST, path.string(), "a record in this import journal is damaged",
+                "Move the journal out of the folder, then import again.");
   const auto& record = value.get_object();
   const ImportStep step = step_named(text_at(record, "step"));
   Entry& entry = entries[{number_at(record, "line"), step}];
@@ -286,7 +286,7 @@ Result<void> ImportJournal::record_verdict(std::uint64_t line, ImportStep step, 
     record["outcome"] = "refused";
     record["reason"] = verdict.refusal->reason;
     record["field"] = verdict.refusal->field;
-    record["message"] = verdict.refusal->message;
+    add_explanation(record, verdict.refusal->message);
   } else {
     record["outcome"] = "accepted";
     record["height"] = verdict.height;

@@ -57,7 +57,7 @@ class NameSender {
     auto response = office_->post(resource_, {{"fill", batch_}});
     // A node of release 0.4.0 takes the request for a single entry.
     if (!response && response.error().reason == Reason::MISSING_FIELD)
-      return fail(Reason::RELEASE_TOO_OLD, "node", "the node cannot store the names of a register. Upgrade it.");
+      return fail(Reason::RELEASE_TOO_OLD, "node", "the node cannot store the names of a register", "Upgrade it.");
     TRY(response);
     auto* results = (*response)["results"].if_array();
     if (results == nullptr || results->size() != batch_.size() ||

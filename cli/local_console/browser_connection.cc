@@ -70,8 +70,8 @@ Result<std::string> BrowserConnection::read_piece(std::size_t bytes) {
   buffer_.consume(buffered);
   const auto read = [&](auto done) { boost::asio::async_read(stream_, boost::asio::buffer(piece) + buffered, done); };
   if (const error_code error = run_with_timeout(read))
-    return fail(Reason::BAD_REQUEST, "body",
-                "the browser did not send the whole file (" + error.message() + "). Try again.");
+    return fail(Reason::BAD_REQUEST, "body", "the browser did not send the whole file (" + error.message() + ")",
+                "Try again.");
   return piece;
 }
 

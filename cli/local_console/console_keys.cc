@@ -50,18 +50,18 @@ std::vector<std::filesystem::path> sorted_entries(const std::filesystem::path& f
 /// Returns a summary of the envelope's events for the log, such as "receipt.confirm BW-0002601".
 Result<std::string> describe_envelope(std::string_view payload, const std::optional<Digest>& chain_id) {
   const auto unknown = [] {
-    return fail(Reason::BAD_REQUEST, "envelope",
-                "the envelope is malformed or contains an event that this release does not support, so it was not "
-                "signed. Reload the page and try again. If the error remains, upgrade kimberlite.");
+    return fail(
+        Reason::BAD_REQUEST, "envelope",
+        "the envelope is malformed or contains an event that this release does not support, so it was not signed",
+        "Reload the page and try again. If the error remains, upgrade kimberlite.");
   };
   v1::Envelope envelope;
   if (!envelope.ParseFromArray(payload.data(), static_cast<int>(payload.size())) || envelope.events().empty())
     return unknown();
   // The browser got the chain id from a node, which may serve a different network.
   if (chain_id && envelope.chain_id() != chain_id->view())
-    return fail(Reason::WRONG_NETWORK, "envelope",
-                "the node and the home folder belong to different networks. Restart `kimberlite console` with the "
-                "correct --home or --node.");
+    return fail(Reason::WRONG_NETWORK, "envelope", "the node and the home folder belong to different networks",
+                "Restart `kimberlite console` with the correct --home or --node.");
   std::vector<std::string> description;
   for (const v1::Event& event : envelope.events()) {
     const auto content = open_event(event);
@@ -97,10 +97,11 @@ Result<ConsoleKeys> ConsoleKeys::open(const std::filesystem::path& keys, bool ro
   if (!console_keys.entries_.empty()) return console_keys;
   return fail(Reason::BAD_REQUEST, keys.string(),
               console_keys.unopened_root_keys_.empty()
-                  ? "this folder has no office, trader or observer keys. Choose the home folder that contains keys/ "
-                    "with --home."
-                  : "this folder has only root keys. For daily work, register an office key with `kimberlite key "
-                    "register`. To sign with the root keys, add --root-keys.");
+                  ? Explanation("this folder has no office, trader or observer keys",
+                                "Choose the home folder that contains keys/ with --home.")
+                  : Explanation("this folder has only root keys",
+                                "For daily work, register an office key with `kimberlite key register`. To sign with "
+                                "the root keys, add --root-keys."));
 }
 
 boost::json::array ConsoleKeys::list() const {
@@ -133,9 +134,8 @@ Result<const ConsoleKeys::Entry*> ConsoleKeys::find(std::string_view public_key)
   const auto entry =
       std::ranges::find_if(entries_, [&](const Entry& one) { return one.key.public_key().hex() == public_key; });
   if (entry == entries_.end())
-    return fail(Reason::UNKNOWN_KEY, "key",
-                "the local console does not have this key. Put the key file in the home folder and restart `kimberlite "
-                "console`.");
+    return fail(Reason::UNKNOWN_KEY, "key", "the local console does not have this key",
+                "Put the key file in the home folder and restart `kimberlite console`.");
   return &*entry;
 }
 
@@ -164,9 +164,10 @@ Result<Signature> ConsoleKeys::sign(std::string_view public_key, std::string_vie
   if (tag == kEnvelopeSignatureTag) {
     TRY_ASSIGN(description, describe_envelope(payload, chain_id_));
   } else if (tag != kAccessTokenTag) {
-    return fail(Reason::BAD_REQUEST, "message",
-                "the local console signs only envelopes (groups of events) and access tokens, and this request is for "
-                "neither. Nothing was signed. Reload the page and try again.");
+    return fail(
+        Reason::BAD_REQUEST, "message",
+        "the local console signs only envelopes (groups of events) and access tokens, and this request is for neither",
+        "Nothing was signed. Reload the page and try again.");
   }
   auto signature = catch_token_failure([&] { return entry.key.sign(message); });
   if (signature && !description.empty())

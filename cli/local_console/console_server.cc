@@ -34,6 +34,7 @@
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
 #include "proto/messages/envelope.h"
+#include "proto/text/error_json.h"
 #include "proto/text/schema_json.h"
 
 namespace kimberlite::cli {
@@ -74,18 +75,16 @@ ConsoleResponse json_response(http::status status, const boost::json::value& val
 /// Builds an error response: plain text if the request accepts HTML, and JSON otherwise.
 ConsoleResponse error_response(const ConsoleRequest& request, http::status status, const Error& error) {
   if (request[http::field::accept].find("text/html") != boost::beast::string_view::npos)
-    return make_response(status, "text/plain; charset=utf-8", printable(error.message) + "\n");
-  return json_response(status, {{"reason", reason_name(error.reason)},
-                                {"field", printable(error.field)},
-                                {"message", printable(error.message)}});
+    return make_response(status, "text/plain; charset=utf-8", printable(error.message.text()) + "\n");
+  return json_response(status, error_to_json(error));
 }
 
 /// Builds the response to a request whose session secret is missing or belongs to an earlier run.
 ConsoleResponse unauthenticated_response(const ConsoleRequest& request) {
-  return error_response(request, http::status::forbidden,
-                        {Reason::BAD_REQUEST, "X-Kimberlite-Desk",
-                         "this browser is not signed in, or the local console was restarted. Enter the login code "
-                         "shown in the terminal."});
+  return error_response(
+      request, http::status::forbidden,
+      {Reason::BAD_REQUEST, "X-Kimberlite-Desk", "this browser is not signed in, or the local console was restarted",
+       "Enter the login code shown in the terminal."});
 }
 ConsoleResponse too_large_response(const ConsoleRequest& request, std::size_t bytes_max) {
   return error_response(
@@ -128,8 +127,8 @@ class ConsoleServer {
     if (!error) acceptor_.listen(boost::asio::socket_base::max_listen_connections, error);
     if (error)
       return fail(Reason::BAD_REQUEST, "--port",
-                  "port " + std::to_string(options_.port) + " cannot be used: " + error.message() +
-                      ". Choose another port, or use --port 0 to pick a free one.");
+                  "port " + std::to_string(options_.port) + " cannot be used: " + error.message(),
+                  "Choose another port, or use --port 0 to pick a free one.");
     host_ = "127.0.0.1:" + std::to_string(acceptor_.local_endpoint(error).port());
     log_ << "The local console is running at\n\n  " << address() << "\n\nTo sign in, enter this code: " << code_.text()
          << "\nThe console signs with the keys in the home folder, and only this machine can reach it. Press Ctrl-C to "
@@ -150,7 +149,7 @@ class ConsoleServer {
     auto page = LaunchPage::write(options_.global.home, address() + "#desk=" + page_code_->text());
     const auto opened = page ? page->open() : std::unexpected(page.error());
     if (!opened) {
-      log_ << "The browser could not be opened (" << opened.error().field << ": " << opened.error().message
+      log_ << "The browser could not be opened (" << opened.error().field << ": " << opened.error().message.text()
            << "). Open the address above in your browser.\n"
            << std::flush;
       return;
@@ -226,9 +225,9 @@ class ConsoleServer {
     const auto own = find_own_node(options_.nodes, parties);
     if (own && relay_only_to(options_.nodes, *own, request, browser)) return;
     const std::string rule = "this request can name companies, so only your government's node may receive it";
-    const Error offline{Reason::UNAVAILABLE, "node", rule + ", and that node does not respond. Try again later."};
-    const Error unknown{Reason::NOT_A_PARTICIPANT, "node",
-                        rule + ". Sign in, and check that client.toml lists that node and that it is running."};
+    const Error offline{Reason::UNAVAILABLE, "node", rule + ", and that node does not respond", "Try again later."};
+    const Error unknown{Reason::NOT_A_PARTICIPANT, "node", rule,
+                        "Sign in, and check that client.toml lists that node and that it is running."};
     browser.write(values_response(request, std::unexpected(own ? offline : unknown)));
   }
 
@@ -249,11 +248,12 @@ class ConsoleServer {
       if (relayed) return true;
       result = fail(Reason::UNAVAILABLE, "node",
                     "this request can contain a price, so only your government's node may receive it, and that node "
-                    "does not respond. Try again later.");
+                    "does not respond",
+                    "Try again later.");
     } else {
       result = fail(Reason::NOT_A_PARTICIPANT, "node",
-                    "this request can contain a price, so only your government's node may receive it. Sign in, and "
-                    "check that client.toml lists that node.");
+                    "this request can contain a price, so only your government's node may receive it",
+                    "Sign in, and check that client.toml lists that node.");
     }
     browser.write(result ? values_response(request, *result) : unauthenticated_response(request));
     return true;
@@ -326,9 +326,8 @@ class ConsoleServer {
     if (request[http::field::host] == host_) return std::nullopt;
     if (!is_get_or_head(request) || request[http::field::host] != "localhost" + host_.substr(host_.find(':')))
       return error_response(request, http::status::forbidden,
-                            {Reason::BAD_REQUEST, "Host",
-                             "the local console is not available under this host name. Open the address that "
-                             "`kimberlite console` printed."});
+                            {Reason::BAD_REQUEST, "Host", "the local console is not available under this host name",
+                             "Open the address that `kimberlite console` printed."});
     ConsoleResponse response = make_response(http::status::temporary_redirect, "text/plain", "");
     response.set(http::field::location, "http://" + host_ + std::string(request.target()));
     return response;
@@ -374,10 +373,9 @@ class ConsoleServer {
            << code_.text() << '\n'
            << std::flush;
     } else {
-      return error_response(
-          request, http::status::forbidden,
-          {Reason::BAD_REQUEST, "code",
-           "this login code is wrong, expired or already used. Enter the latest code shown in the terminal."});
+      return error_response(request, http::status::forbidden,
+                            {Reason::BAD_REQUEST, "code", "this login code is wrong, expired or already used",
+                             "Enter the latest code shown in the terminal."});
     }
     return json_response(http::status::ok, {{"secret", secret_}});
   }

@@ -170,7 +170,7 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
     const auto answer = [&](const StateReader& state, const StateReader& verified) -> Result<boost::json::object> {
       if (!is_confidential_state(state) || !is_confidential_state(verified))
         return fail(Reason::UNAVAILABLE, node.address().grpc,
-                    "the node denies that this network keeps prices confidential, which contradicts genesis.json. "
+                    "the node denies that this network keeps prices confidential, which contradicts genesis.json",
                     "Choose another node with --node.");
       guidance::CompletionContext context{.state = state,
                                           .status = status,
@@ -225,11 +225,11 @@ Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const 
       return guidance::opening_to_json(*certificate, values.opener(), corrections);
     if (accesses.contains(ValueAccess::kNodeUnavailable))
       return fail(Reason::UNAVAILABLE, "node",
-                  "your government's node does not respond, and only that node can decrypt this value. Read the value "
-                  "on the printed certificate, or try again later.");
+                  "your government's node does not respond, and only that node can decrypt this value",
+                  "Read the value on the printed certificate, or try again later.");
   }
   return fail(Reason::NOT_A_PARTICIPANT, "number",
-              "only the two governments and the two traders of a certificate can read its value. Ask one of them.");
+              "only the two governments and the two traders of a certificate can read its value", "Ask one of them.");
 }
 
 }  // namespace kimberlite::cli

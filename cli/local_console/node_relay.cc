@@ -59,14 +59,13 @@ HttpRequest make_upstream_request(const ConsoleRequest& request) {
 }
 
 std::unexpected<Error> unreadable(const std::string& why) {
-  return fail(Reason::UNAVAILABLE, "node",
-              "the node sent no readable response (" + why +
-                  "). Contact the node's operator, or choose another node with --node.");
+  return fail(Reason::UNAVAILABLE, "node", "the node sent no readable response (" + why + ")",
+              "Contact the node's operator, or choose another node with --node.");
 }
 
 /// Returns the error for a response that is absent or incomplete. REQUIRES: `response` has a failure.
 std::unexpected<Error> failure_of(const HttpResponse& response) {
-  return response.was_sent ? unreadable(response.failure->message) : std::unexpected(*response.failure);
+  return response.was_sent ? unreadable(response.failure->message.text()) : std::unexpected(*response.failure);
 }
 
 /// Returns the headers for the browser, or the error of response_filter.h.
@@ -132,7 +131,7 @@ Result<bool> relay_to_first_reachable(const ConsoleNodes& nodes, std::size_t fir
   std::ranges::rotate(addresses, addresses.begin() + static_cast<std::ptrdiff_t>(first));
   std::erase_if(addresses, [](const NodeAddress& node) { return node.http.empty(); });
   if (addresses.empty())
-    return fail(Reason::UNAVAILABLE, "node", "no node has an HTTP address. Set one in client.toml or with --http.");
+    return fail(Reason::UNAVAILABLE, "node", "no node has an HTTP address", "Set one in client.toml or with --http.");
   return try_nodes<bool>(
       addresses, {.kind = {NodePort::kHttp, nodes.timeout_ms},
                   .call = [&](const NodeAddress& node) { return relay_to_node(node, nodes.timeout_ms, relayed); },
@@ -173,7 +172,7 @@ bool is_document_request(const ConsoleRequest& request) {
 Result<void> relay_upload(NodeSelector& selector, const ConsoleRequest& head, BrowserConnection& browser) {
   const auto bytes = browser.content_length();
   if (!bytes)
-    return fail(Reason::BAD_REQUEST, "Content-Length", "the upload does not state its size. Send this header.");
+    return fail(Reason::BAD_REQUEST, "Content-Length", "the upload does not state its size", "Send this header.");
   TRY(check_document_size(*bytes));
   if (head.count(http::field::expect) > 0) browser.write_piece("HTTP/1.1 100 Continue\r\n\r\n");
   std::uint64_t unread = *bytes;
@@ -209,7 +208,7 @@ Result<boost::json::object> post_json(const NodeAddress& node, std::int64_t time
   if (response.failure) return failure_of(response);
   auto object = parse_object(response.body, "response");
   if (object && response.status == static_cast<unsigned>(http::status::ok)) return object;
-  return unreadable(object ? text_at(*object, "message") : object.error().message);
+  return unreadable(object ? text_at(*object, "message") : object.error().message.text());
 }
 
 }  // namespace kimberlite::cli

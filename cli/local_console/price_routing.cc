@@ -24,7 +24,8 @@ namespace {
 std::unexpected<Error> uncheckable_envelope() {
   return fail(Reason::BAD_REQUEST, "envelope",
               "the envelope is malformed or has an event that this release does not support, so it could not be "
-              "checked for prices and was not sent. Reload the page and try again.");
+              "checked for prices and was not sent",
+              "Reload the page and try again.");
 }
 
 Result<void> check_signed_envelope(std::string_view bytes) {
@@ -81,9 +82,10 @@ Result<void> check_no_plaintext_price(std::string_view payload) {
     const auto content = open_event(event);
     if (!content) return uncheckable_envelope();
     if (const std::string field = find_plaintext_price(*content->kind, *content->message); !field.empty())
-      return fail(Reason::VALUE_NOT_ENCRYPTED, json_field_path(field),
-                  "this network keeps prices confidential, so the local console neither signs nor sends a plaintext "
-                  "price. Reload the page and enter the event again.");
+      return fail(
+          Reason::VALUE_NOT_ENCRYPTED, json_field_path(field),
+          "this network keeps prices confidential, so the local console neither signs nor sends a plaintext price",
+          "Reload the page and enter the event again.");
   }
   return {};
 }

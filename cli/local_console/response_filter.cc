@@ -54,9 +54,8 @@ std::string_view header_value(const http::response_header<>& response, http::fie
 
 std::unexpected<Error> not_relayed(const std::string& what) {
   return fail(Reason::UNAVAILABLE, "node",
-              "the node responded with " + what +
-                  ", which the local console does not forward to the browser. Contact the node's operator, or choose "
-                  "another node with --node.");
+              "the node responded with " + what + ", which the local console does not forward to the browser",
+              "Contact the node's operator, or choose another node with --node.");
 }
 
 bool is_small_number(std::string_view text) {

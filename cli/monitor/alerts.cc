@@ -51,7 +51,7 @@ void assess_source(MonitorState& state, const std::string& name, const SourceObs
   SourceState& source = state.sources[name];
   if (seen.outcome == SourceOutcome::kPending) return;
   source.checked_ms = state.now_ms;
-  source.problem = seen.problem;
+  source.problem = seen.problem.sentences();
   const bool is_silent = seen.outcome == SourceOutcome::kSilent;
   if (!is_silent) state.alerts.erase({AlertKind::kSilent, name});
   if (seen.outcome == SourceOutcome::kCompared) {
@@ -64,7 +64,7 @@ void assess_source(MonitorState& state, const std::string& name, const SourceObs
   const std::int64_t failing_ms = run_timer(source.failing_since_ms, state.now_ms);
   if (failing_ms < policy.grace_ms) return;
   state.alerts[{is_silent ? AlertKind::kSilent : AlertKind::kInvalid, name}] =
-      absl::StrCat("The source has failed every check for ", duration_in_alert(failing_ms), ": ", seen.problem);
+      absl::StrCat("The source has failed every check for ", duration_in_alert(failing_ms), ": ", seen.problem.text());
 }
 
 void assess_growth(MonitorState& state, const RoundObservations& seen, const AlertPolicy& policy) {
@@ -105,13 +105,13 @@ void assess_forks(MonitorState& state, const RoundObservations& seen) {
         "`kimberlite verify`.";
   for (const auto& [name, source] : seen.sources)
     if (source.outcome == SourceOutcome::kForked && seen.fork_files.empty())
-      state.alerts[{AlertKind::kFork}] = source.problem;
+      state.alerts[{AlertKind::kFork}] = source.problem.text();
 }
 
 void assess_audit(MonitorState& state, const AuditObservation& audit, const AlertPolicy& policy) {
   if (audit.mode == AuditObservation::Mode::kStarting) return;
   if (audit.has_failed)
-    state.alerts[{AlertKind::kAuditFailed}] = "The log that the validators signed is invalid: " + audit.problem;
+    state.alerts[{AlertKind::kAuditFailed}] = "The log that the validators signed is invalid: " + audit.problem.text();
   else if (audit.size > LogSize{})
     state.alerts.erase({AlertKind::kAuditFailed});
   // Sources that are silent or behind have their own alerts.
@@ -121,7 +121,7 @@ void assess_audit(MonitorState& state, const AuditObservation& audit, const Aler
     state.unaudited_since_ms.reset();
     state.alerts.erase({AlertKind::kAuditStopped});
   } else if (has_source && run_timer(state.unaudited_since_ms, state.now_ms) >= policy.grace_ms) {
-    state.alerts[{AlertKind::kAuditStopped}] = "The monitor can no longer audit new blocks: " + audit.problem;
+    state.alerts[{AlertKind::kAuditStopped}] = "The monitor can no longer audit new blocks: " + audit.problem.text();
   }
 }
 

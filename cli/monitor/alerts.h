@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "cli/terminal/exit_code.h"
+#include "proto/base/explanation.h"
 #include "proto/base/types.h"
 
 namespace kimberlite::cli {
@@ -78,7 +79,7 @@ struct SourceObservation {
   };
   Outcome outcome{};
   LogSize size = {};  ///< set for kCompared
-  std::string problem = {};
+  Explanation problem = {};
 };
 
 struct AuditObservation {
@@ -87,7 +88,7 @@ struct AuditObservation {
   LogSize size = {};          ///< the longest log that has passed since the monitor started
   bool has_audited_before{};  ///< whether the state folder has the progress of an audit
   bool has_failed{};          ///< whether `problem` is a fault of the signed log itself
-  std::string problem = {};   ///< the reason for kHashesOnly
+  Explanation problem = {};   ///< the reason for kHashesOnly
 };
 
 struct RoundObservations {
@@ -114,7 +115,7 @@ struct SourceState {
   std::optional<std::int64_t> checked_ms = {};
   std::optional<std::int64_t> failing_since_ms = {};
   std::optional<std::int64_t> behind_since_ms = {};
-  std::string problem = {};  ///< why it is failing
+  std::string problem = {};  ///< why it is failing, in whole sentences
 
   [[nodiscard]] bool is_up() const { return checked_ms && !failing_since_ms; }
   friend bool operator==(const SourceState&, const SourceState&) = default;

@@ -44,7 +44,8 @@ class BlockAudit::VerifiedEntries final : public TileSource {
     auto bytes = read(parse_tile_path("/" + path).value_or(TileId{}));
     if (bytes) return bytes;
     failure_ = Error{Reason::UNAVAILABLE, bytes.error().field, bytes.error().message};
-    if (bytes.error().reason == Reason::NOT_FOUND) failure_->message = "this copy of the log is behind or incomplete.";
+    if (bytes.error().reason == Reason::NOT_FOUND)
+      failure_->message = Explanation("this copy of the log is behind or incomplete", Remedy::none());
     return std::unexpected(*failure_);
   }
   // A source that refuses the entries gets only one request.
@@ -65,7 +66,7 @@ class BlockAudit::VerifiedEntries final : public TileSource {
     is_altered_ = !bundle.fault.empty() || computed != hashes;
     if (is_altered_)
       return fail(Reason::LEAF_ALTERED, source_->name() + "/" + tile.path(),
-                  "these entries differ from those that the validators signed.");
+                  "these entries differ from those that the validators signed", Remedy::none());
     has_supplied_ = true;
     on_progress_();
     return bytes;
@@ -102,8 +103,10 @@ Result<void> BlockAudit::audit_from(const MonitoredSource& source, const SignedL
   if (const auto& finding = *result) {
     audit_.reset();
     status_.has_failed = true;
-    status_.problem = printable(absl::StrCat(finding->link, ", ", finding->place, ": expected ", finding->expected,
-                                             ", but found ", finding->found, ". Likely cause: ", finding->cause, "."));
+    status_.problem =
+        Explanation(printable(absl::StrCat(finding->link, ", ", finding->place, ": expected ", finding->expected,
+                                           ", but found ", finding->found, ". Likely cause: ", finding->cause)),
+                    Remedy::none());
     return {};
   }
   if (Clock::now() >= next_save_) {
@@ -119,7 +122,8 @@ AuditObservation BlockAudit::advance(SignedLog log, const std::vector<MonitoredS
   const bool is_done = status_.mode == AuditObservation::Mode::kAuditing && status_.size == log.checkpoint.size;
   if (is_done || status_.has_failed || Clock::now() < next_attempt_) return status_;
   status_.mode = AuditObservation::Mode::kHashesOnly;
-  status_.problem = sources.empty() ? "no source has passed its check." : "the log has no block yet.";
+  status_.problem =
+      Explanation(sources.empty() ? "no source has passed its check" : "the log has no block yet", Remedy::none());
   if (sources.empty() || log.checkpoint.size == LogSize{}) return status_;
   log.tiles = entries_.get();
   for (std::size_t tried = 0; tried < sources.size(); ++tried) {

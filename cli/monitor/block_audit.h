@@ -35,7 +35,7 @@ class BlockAudit {
   /// adopted `log`, which is not shorter than in the previous call.
   AuditObservation advance(SignedLog log, const std::vector<MonitoredSource>& sources);
   /// Returns the sources whose last entries differed from the signed hashes, with a description.
-  [[nodiscard]] const std::map<std::string, std::string>& altered_sources() const { return altered_sources_; }
+  [[nodiscard]] const std::map<std::string, Explanation>& altered_sources() const { return altered_sources_; }
 
  private:
   class VerifiedEntries;
@@ -48,7 +48,7 @@ class BlockAudit {
   std::unique_ptr<VerifiedEntries> entries_;
   std::unique_ptr<RunningAudit> audit_;
   AuditObservation status_;
-  std::map<std::string, std::string> altered_sources_;
+  std::map<std::string, Explanation> altered_sources_;
   std::size_t turn_{};  ///< counts the attempts, so that the sources take turns
   std::optional<Clock::time_point> failing_since_;
   Clock::time_point next_attempt_;

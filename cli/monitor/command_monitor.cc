@@ -79,7 +79,8 @@ Result<SourceLocations> locate_sources(const Context& context, const MonitorOpti
   if (!nodes)
     return fail(Reason::BAD_REQUEST, "--tiles",
                 "name the nodes or mirrors to follow, because the home folder has none (" +
-                    nodes.error().without_remedy() + ").");
+                    nodes.error().without_remedy() + ")",
+                Remedy::none());
   for (const NodeAddress& node : *nodes) locations[node.http] = node.tls;
   return locations;
 }
@@ -149,7 +150,7 @@ class MonitorRounds {
       const bool was_failing = before != state_.sources.end() && before->second.failing_since_ms;
       if (!was_failing && (source.outcome == SourceObservation::Outcome::kInvalid ||
                            source.outcome == SourceObservation::Outcome::kForked))
-        output_.warning(name, source.problem);
+        output_.warning(name, source.problem.text());
     }
     for (const auto& [id, message] : state_.alerts)
       if (!next.alerts.contains(id)) output_.resolved(id, next);
@@ -166,7 +167,7 @@ class MonitorRounds {
 
   [[nodiscard]] Result<void> check_output() const {
     if (context_.out) return {};
-    return fail(Reason::STORE_IO, "standard output", "the monitor cannot report its events. Check where they go.");
+    return fail(Reason::STORE_IO, "standard output", "the monitor cannot report its events", "Check where they go.");
   }
 
   // A kill may repeat a line, but never loses one. Notes are printed before the state says that they are past. Alerts
@@ -219,15 +220,15 @@ Result<ExitCode> monitor_log(const Context& context, const MonitorOptions& optio
   if (lock < 0) return io_failure(options.state, "cannot open the folder", errno);
   const absl::Cleanup unlock = [lock] { ::close(lock); };
   if (::flock(lock, LOCK_EX | LOCK_NB) != 0)
-    return errno == EWOULDBLOCK ? fail(Reason::BAD_REQUEST, options.state,
-                                       "another monitor is using this folder. Stop it, or give --state another folder.")
+    return errno == EWOULDBLOCK ? fail(Reason::BAD_REQUEST, options.state, "another monitor is using this folder",
+                                       "Stop it, or give --state another folder.")
                                 : io_failure(options.state, "cannot lock the folder", errno);
   TRY_ASSIGN(auto state, load_monitor_state(options.state_file()));
   TRY_ASSIGN(auto memory, LogMemory::open({remembered_log_folder(options.state), options.state}, genesis));
   if (const auto& log = memory->longest(); state.size > (log ? log->checkpoint.size : LogSize{}))
     return fail(Reason::STORE_CORRUPT, remembered_log_folder(options.state).string(),
-                "this folder lacks log entries that the monitor has seen. Restore it from a backup, or give --state a "
-                "new folder to start again.");
+                "this folder lacks log entries that the monitor has seen",
+                "Restore it from a backup, or give --state a new folder to start again.");
   LogWatch watch(std::move(memory), genesis, options.state, sources,
                  std::chrono::milliseconds(kTimeoutsPerResponseMax * context.timeout_ms()));
   const auto result = MonitorRounds(context, options, std::move(policy), std::move(state), watch).run();

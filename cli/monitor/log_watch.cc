@@ -67,7 +67,7 @@ SourceObservation LogWatch::collect_check(Follower& follower, Clock::time_point 
     }
     follower.was_compared = false;
     return {.outcome = SourceObservation::Outcome::kSilent,
-            .problem = "a response takes too long. On a slow connection, raise --timeout."};
+            .problem = Explanation("a response takes too long", "On a slow connection, raise --timeout.")};
   }
   SourceCheck check = follower.check.get();
   if (check.longest && (!longest_ || check.longest->checkpoint.size >= longest_->checkpoint.size))
@@ -98,7 +98,7 @@ AuditObservation LogWatch::collect_audit(Clock::duration wait_max) {
     is_progressing_ = is_progressing_ || is_audit_due_;
   } else if (Clock::now() > audit_progressed_.load() + kAuditStallMax) {
     audit_status_.mode = AuditObservation::Mode::kHashesOnly;
-    audit_status_.problem = "a source is too slow in sending the log's entries.";
+    audit_status_.problem = Explanation("a source is too slow in sending the log's entries", Remedy::none());
   } else {
     is_progressing_ = true;
   }

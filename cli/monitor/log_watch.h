@@ -73,7 +73,7 @@ class LogWatch {
 
   bool is_audit_due_{};  ///< whether a check has ended since the audit last started
   AuditObservation audit_status_;
-  std::map<std::string, std::string> altered_sources_;
+  std::map<std::string, Explanation> altered_sources_;
   std::atomic<Clock::time_point> audit_progressed_;
   BlockAudit audit_;  ///< used by the thread of `auditing_` while that is valid
   std::future<AuditObservation> auditing_;

@@ -83,7 +83,6 @@ void MonitorOutput::validators_changed(Epoch epoch, const ValidatorSet& before, 
 }
 
 void MonitorOutput::status(const MonitorState& state, const AuditObservation& audit) const {
-  const auto sentence = [](const std::string& text) { return text.ends_with('.') ? text : text + "."; };
   std::set<std::string> alerts;
   for (const auto& [id, message] : state.alerts) alerts.emplace(definition_of(id.kind).code);
   std::string message = absl::StrCat(alerts.empty() ? "No alerts" : "Alerts: ", absl::StrJoin(alerts, ", "),
@@ -95,13 +94,13 @@ void MonitorOutput::status(const MonitorState& state, const AuditObservation& au
     absl::StrAppend(&message, "Auditing each block: ", audit.size.value, " entries have passed.");
   } else if (audit.mode == AuditObservation::Mode::kHashesOnly) {
     mode = "hashes_only";
-    absl::StrAppend(&message, "Only comparing hashes, not auditing: ", sentence(audit.problem));
+    absl::StrAppend(&message, "Only comparing hashes, not auditing: ", audit.problem.sentences());
   } else {
     message += "Only comparing hashes until the audit has caught up.";
   }
   for (const auto& [name, source] : state.sources)
     if (source.failing_since_ms)
-      absl::StrAppend(&message, " The check of ", name, " failed: ", sentence(source.problem));
+      absl::StrAppend(&message, " The check of ", name, " failed: ", source.problem);
     else if (source.behind_since_ms)
       absl::StrAppend(&message, " ", name, " has only the first ", source.size.value, " entries.");
   print("status",

@@ -9,6 +9,7 @@
 #include "cli/witness/tile_fetch.h"
 #include "proto/base/printable.h"
 #include "proto/log/tile_path.h"
+#include "proto/text/error_json.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -141,9 +142,11 @@ SourceCheck SharedLogMemory::check(const MonitoredSource& source, const std::fun
   return check;
 }
 
-std::string problem_text(const Error& error) {
-  return printable(
-      utf8_prefix(error.field.empty() ? error.message : error.field + ": " + error.message, kProblemBytesMax));
+Explanation problem_text(const Error& error) {
+  const Explanation problem = error.message.prefixed(error.field.empty() ? "" : error.field + ": ");
+  const std::string text = problem.text();
+  if (text.size() > kProblemBytesMax) return printable(utf8_prefix(text, kProblemBytesMax));
+  return printable_explanation(problem);
 }
 
 }  // namespace kimberlite::cli

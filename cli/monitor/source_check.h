@@ -50,6 +50,6 @@ class SharedLogMemory {
 };
 
 /// Returns an error, whose text a source may have chosen, as one printable line of limited length.
-std::string problem_text(const Error& error);
+Explanation problem_text(const Error& error);
 
 }  // namespace kimberlite::cli

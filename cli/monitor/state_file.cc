@@ -95,9 +95,9 @@ Result<MonitorState> load_monitor_state(const std::filesystem::path& file) {
   try {
     return monitor_state_from_json(json::parse(*bytes));
   } catch (const std::exception&) {
-    return fail(Reason::STORE_CORRUPT, file.string(),
-                "the file is damaged, or a newer release wrote it. Delete it to restart the monitor's timers. The "
-                "remembered log and the evidence of forks are in other files.");
+    return fail(
+        Reason::STORE_CORRUPT, file.string(), "the file is damaged, or a newer release wrote it",
+        "Delete it to restart the monitor's timers. The remembered log and the evidence of forks are in other files.");
   }
 }
 

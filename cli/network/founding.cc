@@ -34,21 +34,19 @@ std::uint32_t proof_line_hash(const std::string& public_key) {
   return NoteVerifier{std::string(kProofLineName), PublicKey::from_bytes(public_key).value()}.key_hash();
 }
 
-std::unexpected<Error> invalid_offer(const std::string& file, std::string message) {
-  return fail(Reason::BAD_REQUEST, file, std::move(message));
+std::unexpected<Error> invalid_offer(const std::string& file, std::string_view cause, Remedy remedy) {
+  return fail(Reason::BAD_REQUEST, file, cause, std::move(remedy));
 }
 
 /// Checks that the offer contains exactly one participant, and otherwise only that participant's prefixes and lots.
 Result<void> check_part(const v1::Genesis& part, const std::string& file) {
   if (part.participants_size() != 1)
-    return invalid_offer(file,
-                         "an offer must contain exactly one participant. Ask the participant to create it again with "
-                         "`kimberlite offer`.");
+    return invalid_offer(file, "an offer must contain exactly one participant",
+                         "Ask the participant to create it again with `kimberlite offer`.");
   const std::string& code = part.participants(0).code();
   if (part.participants(0).unconnected())
-    return invalid_offer(file,
-                         "the offer marks " + code +
-                             " as not connected. Ask the participant to create it again with `kimberlite offer`.");
+    return invalid_offer(file, "the offer marks " + code + " as not connected",
+                         "Ask the participant to create it again with `kimberlite offer`.");
   v1::Genesis others = part;
   others.clear_participants();
   others.clear_prefixes();
@@ -56,9 +54,8 @@ Result<void> check_part(const v1::Genesis& part, const std::string& file) {
   const bool own = std::ranges::all_of(part.prefixes(), [&](const auto& one) { return one.participant() == code; }) &&
                    std::ranges::all_of(part.lots(), [&](const auto& one) { return one.holder() == code; });
   if (!own || others.ByteSizeLong() > 0)
-    return invalid_offer(
-        file, "the offer may contain only the participant " + code +
-                  " and its prefixes and lots. Ask the participant to create it again with `kimberlite offer`.");
+    return invalid_offer(file, "the offer may contain only the participant " + code + " and its prefixes and lots",
+                         "Ask the participant to create it again with `kimberlite offer`.");
   return {};
 }
 
@@ -86,12 +83,10 @@ Result<void> check_offers(const std::map<std::string, const OfferFile*>& by_code
     if (typed.empty()) continue;
     TRY_ASSIGN(const auto address, canonical_node_address(typed, offer->file));
     if (const auto [first, is_new] = by_address.emplace(address, offer); !is_new)
-      return fail(
-          Reason::BAD_CONFIGURATION, offer->file,
-          absl::StrCat(
-              code, " has the same node address as ", first->second->part.participants(0).code(), " in ",
-              first->second->file, ": ", address,
-              ". Each node needs its own address. Ask the participant whose address is wrong for a new offer."));
+      return fail(Reason::BAD_CONFIGURATION, offer->file,
+                  absl::StrCat(code, " has the same node address as ", first->second->part.participants(0).code(),
+                               " in ", first->second->file, ": ", address),
+                  "Each node needs its own address. Ask the participant whose address is wrong for a new offer.");
   }
   return {};
 }
@@ -104,14 +99,14 @@ Error with_offer_sources(Error error, const std::map<std::string, const OfferFil
     return found == sources.end() ? nullptr : found->second;
   };
   std::string message;
-  for (std::string_view rest = error.message; !rest.empty();) {
+  for (std::string_view rest = error.message.cause(); !rest.empty();) {
     const std::string_view word = rest.substr(0, std::max<std::size_t>(1, rest.find_first_of(" :\n")));
     rest.remove_prefix(word.size());
     message.append(word);
     if (const OfferFile* offer = source_of(word))
       message.append(" (").append(offer->part.participants(0).code()).append(" in ").append(offer->file).append(")");
   }
-  error.message = std::move(message);
+  error.message = Explanation(message, error.message.remedy());
   if (const OfferFile* offer = source_of(error.field)) error.field = offer->file;
   return error;
 }
@@ -133,26 +128,26 @@ std::optional<std::string> signed_viewing_key(const SignedNote& note, const Publ
 Result<v1::Genesis> read_exact_offer(std::string_view text, const std::string& file) {
   const auto note = parse_note(text);
   if (!note)
-    return invalid_offer(file, "this file is not a signed offer (" + note.error().message +
-                                   "). Use a file written by `kimberlite offer`.");
+    return invalid_offer(file, "this file is not a signed offer (" + note.error().message.text() + ")",
+                         "Use a file written by `kimberlite offer`.");
   v1::Genesis part;
   const auto read = google::protobuf::util::JsonStringToMessage(note->text, &part);
   if (!read.ok())
-    return invalid_offer(
-        file, "this file is not a signed offer (" + read.ToString() + "). Use a file written by `kimberlite offer`.");
+    return invalid_offer(file, "this file is not a signed offer (" + read.ToString() + ")",
+                         "Use a file written by `kimberlite offer`.");
   TRY(check_part(part, file));
   const v1::GenesisParticipant& participant = part.participants(0);
   const auto root = PublicKey::from_bytes(participant.root_key());
   if (!root)
-    return invalid_offer(file,
-                         "the offer has no root key. Ask the participant to create it again with `kimberlite offer`.");
+    return invalid_offer(file, "the offer has no root key",
+                         "Ask the participant to create it again with `kimberlite offer`.");
   const auto signers = verify_note(*note, {{.name = participant.code(), .key = *root}});
   const auto viewing_key = signed_viewing_key(*note, *root);
   if (!signers || signers->empty() || !viewing_key)
     return fail(Reason::PROOF_INVALID, file,
-                "the offer was altered, or was not signed by the root key of " + participant.code() +
-                    ". An e-mail program may have wrapped its lines or changed its characters. Ask the participant to "
-                    "send it again, in a ZIP archive.");
+                "the offer was altered, or was not signed by the root key of " + participant.code(),
+                "An e-mail program may have wrapped its lines or changed its characters. Ask the participant to send "
+                "it again, in a ZIP archive.");
   if (!viewing_key->empty()) part.mutable_participants(0)->set_viewing_key(*viewing_key);
   return part;
 }
@@ -209,18 +204,17 @@ Result<v1::Genesis> read_offer(std::string_view text, const std::string& file) {
   if (auto exact = read_exact_offer(text, file)) return exact;
   const std::string normal = normalize_text_file(text);
   auto offer = read_exact_offer(normal, file);
-  if (const std::string wrong = offer ? "" : describe_wrong_file(text, FileKind::kOffer); !wrong.empty())
-    return invalid_offer(file, wrong);
+  if (const Explanation wrong = offer ? Explanation() : describe_wrong_file(text, FileKind::kOffer); !wrong.empty())
+    return fail(Reason::BAD_REQUEST, file, wrong);
   // The signature line begins with a dash that is not ASCII, so a change of the character set always destroys it.
   if (!offer && normal.contains("\"root_key\"") && (!is_utf8(normal) || !normal.contains("\n\n\u2014 ")))
-    return invalid_offer(file,
-                         "the offer's signature line is missing or damaged. A program probably changed the file's "
-                         "character encoding from UTF-8, or cut off its end. Ask the participant to send it again, in "
-                         "a ZIP archive.");
+    return invalid_offer(file, "the offer's signature line is missing or damaged",
+                         "A program probably changed the file's character encoding from UTF-8, or cut off its end. Ask "
+                         "the participant to send it again, in a ZIP archive.");
   if (!offer && normal.contains("\n\n\u2014 ") && !parse_note(normal))
-    return invalid_offer(file,
-                         "the offer's signature line is damaged. An e-mail program probably wrapped the line, or added "
-                         "text after it. Ask the participant to send it again, in a ZIP archive.");
+    return invalid_offer(file, "the offer's signature line is damaged",
+                         "An e-mail program probably wrapped the line, or added text after it. Ask the participant to "
+                         "send it again, in a ZIP archive.");
   return offer;
 }
 
@@ -243,16 +237,15 @@ Result<GenesisDocument> genesis_from_offers(const NetworkTemplate& wanted, const
     const std::string& code = offer.part.participants(0).code();
     if (const auto [first, is_new] = by_code.emplace(code, &offer); !is_new)
       return fail(Reason::BAD_REQUEST, code,
-                  "there are two offers from this participant, " + first->second->file + " and " + offer.file +
-                      ". Ask the participant which one is current, and remove the other.");
+                  "there are two offers from this participant, " + first->second->file + " and " + offer.file,
+                  "Ask the participant which one is current, and remove the other.");
   }
   v1::Genesis genesis = *wanted.genesis;
   for (const v1::GenesisParticipant& listed : genesis.participants())
     if (const auto offer = by_code.find(listed.code()); offer != by_code.end())
       return fail(Reason::BAD_REQUEST, offer->second->file,
-                  listed.code() +
-                      " has made this offer, but the template lists it as not connected. Remove it from the template, "
-                      "or omit the offer.");
+                  listed.code() + " has made this offer, but the template lists it as not connected",
+                  "Remove it from the template, or omit the offer.");
   TRY(check_offers(by_code, genesis.rules()));
   std::map<std::string, const OfferFile*> sources;
   for (const OfferFile* offer : by_code | std::views::values) {

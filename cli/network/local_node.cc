@@ -26,15 +26,15 @@ Result<LocalNode> read_local_node(const std::filesystem::path& configuration, co
   try {
     settings = toml::parse(decode_text_file(text), configuration.string());
   } catch (const toml::parse_error&) {
-    return fail(Reason::BAD_REQUEST, configuration.string(),
-                "this file is not a node's configuration. Give the path of the node's kimberlited.toml.");
+    return fail(Reason::BAD_REQUEST, configuration.string(), "this file is not a node's configuration",
+                "Give the path of the node's kimberlited.toml.");
   }
   const auto path_of = [&](std::string_view name, std::string_view fallback) {
     return configuration.parent_path() / settings["node"][name].value_or(std::string(fallback));
   };
   const auto other_node = [&](const std::string& what) {
-    return fail(Reason::BAD_REQUEST, configuration.string(),
-                what + ", so it must not get the viewing key. Give the configuration of your own node.");
+    return fail(Reason::BAD_REQUEST, configuration.string(), what + ", so it must not get the viewing key",
+                "Give the configuration of your own node.");
   };
   if (settings["node"]["participant"].value_or(std::string()) != participant)
     return other_node("this node does not belong to " + participant);
@@ -58,7 +58,7 @@ Result<std::filesystem::path> install_viewing_key(const LocalNode& node, const s
       !std::filesystem::exists(node.viewing_keys, ignored) && make_folder(node.viewing_keys, kSecretFolderMode) &&
       ::lchown(node.viewing_keys.c_str(), owner.st_uid, owner.st_gid) != 0)
     return fail(Reason::STORE_IO, node.viewing_keys.string(),
-                "cannot give the folder to the account that runs the node. Change its owner with `chown`.");
+                "cannot give the folder to the account that runs the node", "Change its owner with `chown`.");
   std::filesystem::path file = node.viewing_keys / file_name;
   TRY(save_viewing_key(file, key));
   return file;

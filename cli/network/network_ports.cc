@@ -14,7 +14,7 @@ constexpr std::uint32_t kPortMax = 65'535;
 Result<void> check_port(std::uint32_t port) {
   if (port > kPortMax) {
     return fail(Reason::BAD_REQUEST, "--base-port",
-                "port " + std::to_string(port) + " is above the highest port, 65535. Choose a lower --base-port.");
+                "port " + std::to_string(port) + " is above the highest port, 65535", "Choose a lower --base-port.");
   }
   boost::asio::io_context io;
   boost::asio::ip::tcp::acceptor acceptor(io);
@@ -25,9 +25,9 @@ Result<void> check_port(std::uint32_t port) {
   acceptor.set_option(boost::asio::socket_base::reuse_address(true), error);
   acceptor.bind(endpoint, error);
   if (error) {
-    return fail(
-        Reason::BAD_REQUEST, "--base-port",
-        "port " + std::to_string(port) + " is not available (" + error.message() + "). Choose another --base-port.");
+    return fail(Reason::BAD_REQUEST, "--base-port",
+                "port " + std::to_string(port) + " is not available (" + error.message() + ")",
+                "Choose another --base-port.");
   }
   return {};
 }
@@ -36,9 +36,9 @@ Result<void> check_port(std::uint32_t port) {
 
 Result<void> check_ports(std::size_t nodes, std::uint16_t base_port) {
   if (nodes > kGrpcPortOffset) {
-    return fail(
-        Reason::BAD_REQUEST, "--nodes",
-        "a network on one machine can have at most " + std::to_string(kGrpcPortOffset) + " nodes. Use fewer nodes.");
+    return fail(Reason::BAD_REQUEST, "--nodes",
+                "a network on one machine can have at most " + std::to_string(kGrpcPortOffset) + " nodes",
+                "Use fewer nodes.");
   }
   for (const std::uint32_t offset : {std::uint32_t{0}, std::uint32_t{kGrpcPortOffset}, std::uint32_t{kHttpPortOffset}})
     for (std::uint32_t node = 0; node < nodes; ++node) TRY(check_port(base_port + offset + node));

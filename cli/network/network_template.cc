@@ -118,19 +118,18 @@ class ParticipantReader {
         "node_key", "node_address", "receipt_policies", "next_root_digest", "viewing_key"};
     if (const auto connected = extract_key(table_, "connected")) {
       if (!connected->is_bool())
-        return fail(Reason::BAD_CONFIGURATION, path_ + ".connected",
-                    "must be true or false. Write the value without quotes.");
+        return fail(Reason::BAD_CONFIGURATION, path_ + ".connected", "must be true or false",
+                    "Write the value without quotes.");
       table_["unconnected"] = !connected->get_bool();
     }
     if (const auto* unconnected = table_.if_contains("unconnected"); unconnected == nullptr || *unconnected != true)
       return {};
     for (const std::string_view key : kNeedConnection)
       if (const auto* value = table_.if_contains(key); value != nullptr && *value != false)
-        return fail(Reason::BAD_CONFIGURATION, absl::StrCat(path_, ".", std::string(key)),
-                    absl::StrCat(code_,
-                                 " is not connected, so it has no keys, node, offices, traders or receipt policy. "
-                                 "Remove `",
-                                 std::string(key), "`, or remove `connected = false`."));
+        return fail(
+            Reason::BAD_CONFIGURATION, absl::StrCat(path_, ".", std::string(key)),
+            absl::StrCat(code_, " is not connected, so it has no keys, node, offices, traders or receipt policy"),
+            absl::StrCat("Remove `", std::string(key), "`, or remove `connected = false`."));
     return {};
   }
 
@@ -153,8 +152,8 @@ class ParticipantReader {
     json::array list;
     if (traders && traders->is_int64()) {
       if (traders->get_int64() < 0 || traders->get_int64() > kTradersMax)
-        return fail(Reason::FIELD_OUT_OF_RANGE, path_ + ".traders",
-                    "the number of traders must be from 0 to 99. Correct the number in the template.");
+        return fail(Reason::FIELD_OUT_OF_RANGE, path_ + ".traders", "the number of traders must be from 0 to 99",
+                    "Correct the number in the template.");
       for (std::size_t number = 1; number <= static_cast<std::size_t>(traders->get_int64()); ++number)
         list.push_back(holder(trader_name(code_, number)));
     } else if (traders && traders->is_array()) {
@@ -310,7 +309,8 @@ Result<void> check_no_placeholders(const json::object& document, const std::stri
   if (paths.empty()) return {};
   return fail(Reason::MISSING_FIELD, file,
               absl::StrCat("the template still has the placeholder \"", std::string(kTemplatePlaceholder), "\" in ",
-                           absl::StrJoin(paths, ", "), ". Enter the values that the founders agreed on."));
+                           absl::StrJoin(paths, ", ")),
+              "Enter the values that the founders agreed on.");
 }
 
 /// Parses the network-wide fields of a template, which is everything except the participants.
@@ -321,9 +321,9 @@ Result<NetworkTemplate> read_network(json::object document) {
     result.list = find_participant_list(json_text(*name));
     if (result.list == nullptr)
       return fail(Reason::BAD_CONFIGURATION, "unconnected_participants",
-                  absl::StrCat("must be the name of a list of participants that this release contains. Write "
-                               "unconnected_participants = \"",
-                               newest_participant_list().name, "\", or upgrade kimberlite for a later list."));
+                  "must be the name of a list of participants that this release contains",
+                  absl::StrCat("Write unconnected_participants = \"", newest_participant_list().name,
+                               "\", or upgrade kimberlite for a later list."));
   }
   // A founder may type the date between the placeholder's quotes.
   if (auto* start = document.if_contains("genesis_time");
@@ -335,8 +335,8 @@ Result<NetworkTemplate> read_network(json::object document) {
   if (result.genesis->rules() > ledger::newest_supported_rules_version())
     return fail(Reason::FIELD_OUT_OF_RANGE, "rules",
                 "the newest rules version that this release supports is " +
-                    std::to_string(ledger::newest_supported_rules_version()) +
-                    ". Set a lower version in the template, or upgrade kimberlite.");
+                    std::to_string(ledger::newest_supported_rules_version()),
+                "Set a lower version in the template, or upgrade kimberlite.");
   set_rules_version(*result.genesis, result.states_rules ? result.genesis->rules() : kDefaultRulesVersion);
   set_default_parameters(document.if_contains("parameters"), *result.genesis->mutable_parameters());
   if (result.genesis->genesis_time_ms() == 0) result.genesis->set_genesis_time_ms(now().value);
@@ -349,14 +349,14 @@ Result<NetworkTemplate> read_network(json::object document) {
 Result<void> read_participants(const json::value& participants, bool own_prefixes, NetworkTemplate& network) {
   const auto* tables = participants.if_array();
   if (tables == nullptr)
-    return fail(Reason::BAD_CONFIGURATION, "participants",
-                "must be a list of tables. Write each participant as a [[participants]] section of the template.");
+    return fail(Reason::BAD_CONFIGURATION, "participants", "must be a list of tables",
+                "Write each participant as a [[participants]] section of the template.");
   for (std::size_t index = 0; index < tables->size(); ++index) {
     const std::string path = "participants[" + std::to_string(index) + "]";
     const auto* table = (*tables)[index].if_object();
     if (table == nullptr)
-      return fail(Reason::BAD_CONFIGURATION, path,
-                  "must be a table. Write each participant as a [[participants]] section of the template.");
+      return fail(Reason::BAD_CONFIGURATION, path, "must be a table",
+                  "Write each participant as a [[participants]] section of the template.");
     TRY(ParticipantReader(*table, path).read(*network.genesis, network.validators, own_prefixes));
   }
   return {};
@@ -428,23 +428,23 @@ Result<void> check_rules_allow_unconnected(const NetworkTemplate& network) {
   return fail(
       Reason::NOT_YET_IN_FORCE, "rules",
       absl::StrCat("participants that are not connected need rules version ", needed,
-                   " or later, but the network would start under version ", starting_rules_version(genesis),
-                   ". Put `rules = ", needed, "` in the template or, without a template, pass --rules ", needed, "."));
+                   " or later, but the network would start under version ", starting_rules_version(genesis)),
+      absl::StrCat("Put `rules = ", needed, "` in the template or, without a template, pass --rules ", needed, "."));
 }
 
 Result<void> choose_rules_version(NetworkTemplate& network, std::optional<std::uint32_t> version) {
   const std::uint32_t newest = ledger::newest_supported_rules_version();
   if (version && (*version < kFirstRulesVersion || *version > newest))
     return fail(Reason::FIELD_OUT_OF_RANGE, "--rules",
-                absl::StrCat("this release supports rules versions ", kFirstRulesVersion, " to ", newest,
-                             ". Choose one of them, or omit --rules."));
+                absl::StrCat("this release supports rules versions ", kFirstRulesVersion, " to ", newest),
+                "Choose one of them, or omit --rules.");
   if (!network.states_rules) {
     set_rules_version(*network.genesis, version.value_or(newest));
     network.states_rules = true;
   } else if (const std::uint32_t stated = starting_rules_version(*network.genesis); version && *version != stated) {
     return fail(Reason::BAD_REQUEST, "--rules",
-                absl::StrCat("the template states rules version ", stated, ", but --rules is ", *version,
-                             ". Omit --rules, or change `rules` in the template."));
+                absl::StrCat("the template states rules version ", stated, ", but --rules is ", *version),
+                "Omit --rules, or change `rules` in the template.");
   }
   return {};
 }
@@ -459,11 +459,11 @@ Result<void> require_confidential_values(NetworkTemplate& network) {
   if (genesis.rules() < first_confidential_version())
     return fail(Reason::BAD_REQUEST, "--confidential",
                 absl::StrCat("confidential values need rules version ", first_confidential_version(),
-                             " or later, but the network would start under version ", starting_rules_version(genesis),
-                             ". Omit --rules and the template's `rules`, or omit --confidential."));
+                             " or later, but the network would start under version ", starting_rules_version(genesis)),
+                "Omit --rules and the template's `rules`, or omit --confidential.");
   if (genesis.parameters().has_confidential_values() && !genesis.parameters().confidential_values())
-    return fail(Reason::BAD_REQUEST, "--confidential",
-                "the template sets confidential_values = false. Remove that line, or omit --confidential.");
+    return fail(Reason::BAD_REQUEST, "--confidential", "the template sets confidential_values = false",
+                "Remove that line, or omit --confidential.");
   genesis.mutable_parameters()->set_confidential_values(true);
   return {};
 }
@@ -488,8 +488,8 @@ Result<NetworkTemplate> parse_network_template(std::string_view toml_text, const
   TRY_ASSIGN(auto document, read_tables(toml_text, file));
   const auto participants = extract_key(document, "participants");
   if (!participants || !participants->is_array())
-    return fail(Reason::BAD_CONFIGURATION, "participants",
-                "the template has no participants. Add a [[participants]] table for each one.");
+    return fail(Reason::BAD_CONFIGURATION, "participants", "the template has no participants",
+                "Add a [[participants]] table for each one.");
   auto result = read_network(document);
   if (!result) return result;
   TRY(read_participants(*participants, !document.contains("prefixes"), *result));
@@ -501,17 +501,19 @@ Result<NetworkTemplate> parse_founding_template(std::string_view toml_text, cons
   const auto participants = extract_key(document, "participants");
   TRY(check_no_placeholders(document, file));
   if (!document.contains("genesis_time"))
-    return fail(Reason::MISSING_FIELD, "genesis_time",
-                "a founding template needs a start date, so that the same offers always produce the same genesis "
-                "document. Add a line such as genesis_time = 2027-01-01 to the template.");
+    return fail(
+        Reason::MISSING_FIELD, "genesis_time",
+        "a founding template needs a start date, so that the same offers always produce the same genesis document",
+        "Add a line such as genesis_time = 2027-01-01 to the template.");
   auto result = read_network(document);
   if (!result) return result;
   if (!document.contains("clock")) result->genesis->set_clock(v1::CLOCK_WALL);
   if (participants) TRY(read_participants(*participants, false, *result));
   if (!std::ranges::all_of(result->genesis->participants(), &v1::GenesisParticipant::unconnected))
-    return fail(Reason::BAD_CONFIGURATION, "participants",
-                "a founding template must not list participants that are connected, because they come from the signed "
-                "offers. Remove the founders from the template, and give the others `connected = false`.");
+    return fail(
+        Reason::BAD_CONFIGURATION, "participants",
+        "a founding template must not list participants that are connected, because they come from the signed offers",
+        "Remove the founders from the template, and give the others `connected = false`.");
   TRY(check_rules_allow_unconnected(*result));
   apply_confidential_default(*result->genesis);
   return result;

@@ -128,7 +128,7 @@ Result<void> check_folder(const std::filesystem::path& folder) {
   if (std::filesystem::exists(folder, status) &&
       (!std::filesystem::is_directory(folder, status) || !std::filesystem::is_empty(folder, status))) {
     return fail(Reason::BAD_REQUEST, folder.string(),
-                "the folder is not empty, and existing keys are never overwritten. Choose a new or empty folder.");
+                "the folder is not empty, and existing keys are never overwritten", "Choose a new or empty folder.");
   }
   return {};
 }

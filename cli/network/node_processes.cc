@@ -55,9 +55,8 @@ Result<void> NodeProcesses::start(const std::string& node, const std::filesystem
   const int error = errno;
   close(log);
   if (process < 0)
-    return fail(Reason::UNAVAILABLE, node,
-                std::string("cannot start the node's process: ") + std::strerror(error) +
-                    ". Check this machine's free memory and process limit.");
+    return fail(Reason::UNAVAILABLE, node, std::string("cannot start the node's process: ") + std::strerror(error),
+                "Check this machine's free memory and process limit.");
   children_[node] = {process, file};
   return {};
 }
@@ -68,9 +67,8 @@ Result<void> NodeProcesses::check() {
     const std::filesystem::path log = child.log;
     const std::string name = node;
     children_.erase(name);
-    return fail(Reason::UNAVAILABLE, name,
-                "the node has exited, and its last log line is \"" + last_line(log) + "\". See " + log.string() +
-                    " for details.");
+    return fail(Reason::UNAVAILABLE, name, "the node has exited, and its last log line is \"" + last_line(log) + "\"",
+                "See " + log.string() + " for details.");
   }
   return {};
 }

@@ -11,6 +11,7 @@
 #include "cli/http/connection_advice.h"
 #include "cli/http/web_proxy.h"
 #include "kimberlite/v1/service.pb.h"
+#include "proto/text/error_json.h"
 
 namespace kimberlite::cli {
 
@@ -49,41 +50,48 @@ Reason reason_of(const grpc::Status& status) {
 }
 
 /// Returns the message for a failure that has no details. Only gRPC's text shows that TLS was the cause.
-std::string explain_call_failure(const grpc::Status& status, bool uses_tls) {
+Explanation explain_call_failure(const grpc::Status& status, bool uses_tls) {
   if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED)
-    return std::string("the node did not respond in time. ") + kTimeoutAdvice;
-  std::string text = status.error_message();
-  if (status.error_code() != grpc::StatusCode::UNAVAILABLE) return text;
+    return {"the node did not respond in time", kTimeoutAdvice};
+  const std::string text = status.error_message();
+  if (status.error_code() != grpc::StatusCode::UNAVAILABLE) return explanation_of_released_text(text);
   const std::string tls_failure = "cannot establish a TLS connection: ";
   for (const std::string_view cause : {"Ssl handshake failed", "Peer name "})
     if (const std::size_t start = text.find(cause); start != std::string::npos)
-      return tls_failure + text.substr(start) + ". " + kTlsAdvice;
+      return {tls_failure + text.substr(start), kTlsAdvice};
   if (uses_tls && text.starts_with("empty address list"))
-    return tls_failure + "the CA file is unreadable or has no certificate. " + kTlsAdvice;
+    return {tls_failure + "the CA file is unreadable or has no certificate", kTlsAdvice};
   const bool was_closed = text.contains("Socket closed") || text.contains("Connection reset by peer");
   if (!uses_tls && was_closed && text.starts_with("failed to connect"))
-    return std::string("the server closed the connection without a response. ") + kMissingTlsAdvice;
+    return {"the server closed the connection without a response", kMissingTlsAdvice};
   // --timeout does not extend the wait for a connection.
   if (text.contains("before receiving SETTINGS frame"))
-    return "the node did not respond to the connection attempt. Try again later, or use another node.";
-  return text;
+    return {"the node did not respond to the connection attempt", "Try again later, or use another node."};
+  return explanation_of_released_text(text);
 }
 
 }  // namespace
 
+Explanation explanation_of_refusal(const v1::RefusalDetail& refusal) {
+  if (!refusal.has_explanation()) return explanation_of_released_text(refusal.message());
+  const v1::RefusalExplanation& parts = refusal.explanation();
+  const auto remedy = parts.has_remedy() ? std::optional(parts.remedy()) : std::nullopt;
+  return {parts.cause(), Remedy(remedy, {parts.corrections().begin(), parts.corrections().end()}, parts.field())};
+}
+
 Error error_of_call(const grpc::Status& status, const std::string& address, bool uses_tls) {
   if (const auto refusal = refusal_in(status.error_details())) {
     if (const auto reason = reason_from_name(refusal->reason()))
-      return {*reason, refusal->field().empty() ? address : refusal->field(), refusal->message()};
+      return {*reason, refusal->field().empty() ? address : refusal->field(), explanation_of_refusal(*refusal)};
   }
   // gRPC's own message does not mention the proxy.
-  if (std::string why = proxy_failure(address); !why.empty() && status.error_code() == grpc::StatusCode::UNAVAILABLE)
+  if (Explanation why = proxy_failure(address); !why.empty() && status.error_code() == grpc::StatusCode::UNAVAILABLE)
     return {Reason::UNAVAILABLE, address, std::move(why)};
-  std::string message = explain_call_failure(status, uses_tls);
-  if (address == kLocalNodeAddress && status.error_code() == grpc::StatusCode::UNAVAILABLE && !message.ends_with('.'))
-    message +=
-        ". Start the node on this machine, or give another node's gRPC address with --node HOST:PORT. For this "
-        "request, --http is not enough.";
+  Explanation message = explain_call_failure(status, uses_tls);
+  if (address == kLocalNodeAddress && status.error_code() == grpc::StatusCode::UNAVAILABLE && !message.has_own_remedy())
+    message.add_remedy(
+        "Start the node on this machine, or give another node's gRPC address with --node HOST:PORT. For this "
+        "request, --http is not enough.");
   return {reason_of(status), address, std::move(message)};
 }
 

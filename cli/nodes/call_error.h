@@ -9,7 +9,14 @@ namespace grpc {
 class Status;
 }
 
+namespace kimberlite::v1 {
+class RefusalDetail;
+}
+
 namespace kimberlite::cli {
+
+/// Returns the parts of a refusal's message. If the node did not send them, they are recovered from its text.
+Explanation explanation_of_refusal(const v1::RefusalDetail& refusal);
 
 /// Converts the status of a failed call to an Error. REQUIRES: the call failed.
 ///

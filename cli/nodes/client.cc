@@ -98,7 +98,8 @@ struct NodeClient::Stubs {
     if (const std::size_t bytes = request.ByteSizeLong(); bytes > kRequestBytesMax) {
       return fail(Reason::BAD_REQUEST, "request",
                   "the request has " + std::to_string(bytes) + " bytes, but a node accepts at most " +
-                      std::to_string(kRequestBytesMax) + ". Shorten the request.");
+                      std::to_string(kRequestBytesMax),
+                  "Shorten the request.");
     }
     grpc::ClientContext context;
     if constexpr (std::is_same_v<Stub, v1::Ledger::Stub>) TRY(attach_access_token(context, address, timeout_ms));
@@ -160,14 +161,14 @@ void NodeClient::submit(const std::string& signed_bytes, std::int64_t timeout_ms
   if (signed_bytes.size() > kEnvelopeBytesMax) {
     return completion(fail(Reason::ENVELOPE_TOO_LARGE, "envelope",
                            "the envelope has " + std::to_string(signed_bytes.size()) + " bytes, but at most " +
-                               std::to_string(kEnvelopeBytesMax) +
-                               " are allowed. Shorten the texts and lists in the event."));
+                               std::to_string(kEnvelopeBytesMax) + " are allowed",
+                           "Shorten the texts and lists in the event."));
   }
   v1::SubmitRequest request;
   if (!request.mutable_envelope()->ParseFromString(signed_bytes))
     return completion(fail(Reason::MALFORMED, "envelope",
-                           "the data to submit is not a signed envelope (a group of events with a signature). Create "
-                           "and sign the events again."));
+                           "the data to submit is not a signed envelope (a group of events with a signature)",
+                           "Create and sign the events again."));
   const auto start = [this](auto* context, const auto* sent_request, auto* response, auto done) {
     stubs_->ledger->async()->Submit(context, sent_request, response, std::move(done));
   };
@@ -278,10 +279,9 @@ Result<v1::GetStatusResponse> NodeClient::checked_status(const std::optional<Dig
     }
     return fail(Reason::WRONG_NETWORK, address_.grpc,
                 "this node serves the network with chain id " + to_hex(result->chain_id()) +
-                    ", but the genesis document in the home folder has chain id " + chain_id->hex() +
-                    ". Check --home and --node. If genesis.json was edited or its line ends were changed, restore the "
-                    "original, "
-                    "because changing any byte changes the chain id.");
+                    ", but the genesis document in the home folder has chain id " + chain_id->hex(),
+                "Check --home and --node. If genesis.json was edited or its line ends were changed, restore the "
+                "original, because changing any byte changes the chain id.");
   }
   return result;
 }

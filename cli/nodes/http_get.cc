@@ -18,6 +18,7 @@
 #include "proto/base/reason.h"
 #include "proto/base/release.h"
 #include "proto/messages/document.h"
+#include "proto/text/error_json.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
@@ -45,24 +46,32 @@ bool signals_overload(const HttpResponse& response) {
 /// REQUIRES: the request failed.
 Error failure_with_advice(const HttpResponse& response) {
   Error failure = response.failure.value_or(Error());
-  if (response.timed_out) failure.message.append(". ").append(kTimeoutAdvice);
+  if (response.timed_out) failure.message.add_remedy(kTimeoutAdvice);
   return failure;
 }
 
-Error error_of_status(const HttpResponse& response, std::string url) {
+/// Reports `error` under the reason UNAVAILABLE, so that the caller may try another node.
+std::unexpected<Error> unreadable_body(const std::string& url, const Error& error) {
+  Explanation message = error.message.prefixed(std::string(reason_name(error.reason)) + " " + error.field + ": ");
+  if (!message.has_own_remedy()) message.add_remedy(reason_remedy(error.reason));
+  return fail(Reason::UNAVAILABLE, url, std::move(message));
+}
+
+Error error_of_status(const HttpResponse& response, const std::string& url) {
   if (auto refusal = parse_error_body(response.body)) return *std::move(refusal);
   if (response.status == kHttpNotFound || response.status == kHttpGone)
-    return {Reason::NOT_FOUND, std::move(url),
-            "the server has no resource at this URL. Check the URL, or use another node or mirror."};
+    return {Reason::NOT_FOUND, url, "the server has no resource at this URL",
+            "Check the URL, or use another node or mirror."};
   if (response.status == kHttpUriTooLong || response.status == kHttpHeadersTooLarge)
-    return {Reason::BAD_REQUEST, url.substr(0, url.find('?')),
-            "the request is longer than the server accepts. Shorten the search text or the conditions."};
+    return {Reason::BAD_REQUEST, url.substr(0, url.find('?')), "the request is longer than the server accepts",
+            "Shorten the search text or the conditions."};
   // Quote the start of the body, which may explain the failure, for example that only members may read the log.
   std::string message = "the server responded with HTTP status " + std::to_string(response.status);
   std::string_view excerpt = utf8_prefix(response.body, kErrorExcerptBytesMax);
   while (!excerpt.empty() && static_cast<unsigned char>(excerpt.back()) <= ' ') excerpt.remove_suffix(1);
   if (!excerpt.empty()) message += ": " + printable(excerpt);
-  return {response.status / 100 == 4 ? Reason::BAD_REQUEST : Reason::UNAVAILABLE, std::move(url), std::move(message)};
+  return {response.status / 100 == 4 ? Reason::BAD_REQUEST : Reason::UNAVAILABLE, url,
+          explanation_of_released_text(message)};
 }
 
 }  // namespace
@@ -73,7 +82,7 @@ std::optional<Error> parse_error_body(const std::string& body) {
   if (no_json || !value.is_object()) return std::nullopt;
   const auto reason = reason_from_name(text_at(value.get_object(), "reason"));
   if (!reason) return std::nullopt;
-  return Error{*reason, text_at(value.get_object(), "field"), text_at(value.get_object(), "message")};
+  return Error{*reason, text_at(value.get_object(), "field"), explanation_in(value.get_object())};
 }
 
 Result<void> check_release_in_status(const std::string& body, const std::string& address) {
@@ -211,13 +220,14 @@ Result<std::string> HttpGet::body_of(HttpResponse response, const std::string& t
   // compress responses even if the client did not request it, which C2SP tlog-tiles allows.
   if (absl::EqualsIgnoreCase(response.header("Content-Encoding"), "gzip")) {
     auto opened = gunzip(response.body, kHttpBodyBytesMax);
-    if (!opened) return fail(Reason::UNAVAILABLE, client_->url_of(target), opened.error().to_string());
+    if (!opened) return unreadable_body(client_->url_of(target), opened.error());
     response.body = *std::move(opened);
   }
   if (response.status == kHttpOk) return std::move(response.body);
   Error error = error_of_status(response, client_->url_of(target));
   if (response.status == kHttpKeyRefused && !access_key_ && target.contains("/tile/entries/"))
-    error.message += " No key was sent. An observer's key belongs in the home folder, as keys/CODE/observer.key.";
+    error.message.add_remedy(
+        "No key was sent. An observer's key belongs in the home folder, as keys/CODE/observer.key.");
   return std::unexpected(std::move(error));
 }
 

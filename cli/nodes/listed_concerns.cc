@@ -57,8 +57,8 @@ Result<boost::json::object> fetch_concerns(const Context& context, std::span<con
   const auto body = download_from_nodes(context, "/v1/concerns?number=" + absl::StrJoin(ids, ","));
   // Release 0.4.0 takes the path for the name of a table, and its error lists all tables.
   if (!body && body.error().field == "table")
-    return fail(Reason::NOT_FOUND, "concerns",
-                "the node runs an older release. Ask its operator to upgrade it, or choose another node with --node.");
+    return fail(Reason::NOT_FOUND, "concerns", "the node runs an older release",
+                "Ask its operator to upgrade it, or choose another node with --node.");
   if (!body) return std::unexpected(body.error());
   return parse_object(*body, "concerns");
 }
@@ -107,7 +107,7 @@ void ListedConcerns::fetch(const std::vector<std::string>& ids) {
     const auto response = fetch_concerns(context_, batch);
     if (!response) {
       context_.err << "warning: this list does not show concerns, because no node returned them: "
-                   << printable(response.error().message) << '\n';
+                   << printable(response.error().message.text()) << '\n';
       has_failed_ = true;
       return;
     }

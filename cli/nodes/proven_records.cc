@@ -31,15 +31,16 @@ Result<ProvenRecord> verify_fetched_proof(std::string bytes, const GenesisDocume
   if (!proven || proven->key != key)
     return fail(proven ? Reason::PROOF_INVALID : proven.error().reason, key,
                 "the node " + address + " returned " +
-                    (proven ? "a proof of another record" : "an invalid proof (" + proven.error().message + ")") +
-                    ". Do not trust this node. Choose another one with --node.");
+                    (proven ? "a proof of another record" : "an invalid proof (" + proven.error().message.text() + ")"),
+                "Do not trust this node. Choose another one with --node.");
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   const std::int64_t oldest_ms =
       std::chrono::duration_cast<std::chrono::milliseconds>(now).count() - kFetchedProofAgeMaxMs;
   if (genesis.genesis->clock() != v1::CLOCK_REPLAY && proven->block_time_ms.value < oldest_ms)
     return fail(Reason::UNAVAILABLE, key,
                 "the node " + address + " returned a proof from " + format_time(proven->block_time_ms) +
-                    ", which may be out of date. Check this machine's clock, or choose another node with --node.");
+                    ", which may be out of date",
+                "Check this machine's clock, or choose another node with --node.");
   return ProvenRecord{std::move(proven->value), std::move(bytes)};
 }
 

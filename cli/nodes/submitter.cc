@@ -6,6 +6,7 @@
 #include <iterator>
 #include <utility>
 
+#include "cli/nodes/call_error.h"
 #include "cli/nodes/connection.h"
 #include "cli/nodes/failover.h"
 #include "proto/base/printable.h"
@@ -38,9 +39,8 @@ bool is_transient(Reason reason) {
 
 Error no_verdict(const Digest& id, const Error& last_error) {
   return {Reason::UNAVAILABLE, last_error.field,
-          "envelope " + id.hex() + " has not been accepted or refused yet (" + last_error.message +
-              "). Run `kimberlite tx " + id.hex() +
-              "` to check its outcome, and `kimberlite status` to check the network."};
+          "envelope " + id.hex() + " has not been accepted or refused yet (" + last_error.message.text() + ")",
+          "Run `kimberlite tx " + id.hex() + "` to check its outcome, and `kimberlite status` to check the network."};
 }
 
 }  // namespace
@@ -218,7 +218,7 @@ void Submitter::handle_response(const InFlightPtr& sent, const Result<v1::Submit
     window_.on_final(sent->at_node_since, call.ended);
   } else if (response->outcome() == v1::OUTCOME_REFUSED) {
     const auto& refusal = response->refusal();
-    verdict.refusal = RefusalText{refusal.reason(), refusal.field(), refusal.message()};
+    verdict.refusal = RefusalText{refusal.reason(), refusal.field(), explanation_of_refusal(refusal)};
   } else {
     sent->last_error = {Reason::UNAVAILABLE, node.client->address().grpc, "the envelope is not final yet"};
     window_.on_timeout(call.ended);
@@ -286,8 +286,8 @@ void Submitter::explain_wait(const InFlightEnvelope& sent, Clock::duration waite
   if (waited < (is_bulk_ ? kExplainBulkAfter : kExplainSingleAfter) || std::exchange(has_explained_wait_, true)) return;
   const std::string limit = std::to_string(std::chrono::floor<std::chrono::seconds>(submit_timeout_).count()) + " s";
   if (sent.node != nullptr && sent.last_error.reason == Reason::OVERLOADED)
-    notices_ << printable("The node " + sent.node->client->address().name + " is busy (" + sent.last_error.message +
-                          "). ");
+    notices_ << printable("The node " + sent.node->client->address().name + " is busy (" +
+                          sent.last_error.message.text() + "). ");
   notices_ << (is_bulk_ ? "Events take long to become final, so fewer are sent at a time. Waiting up to " + limit +
                               " for the next one. Run `kimberlite status` to check the network.\n"
                         : "The event is not final yet. Waiting up to " + limit +

@@ -46,7 +46,7 @@ Result<void> check_ready(const v1::GetStatusResponse& status);
 struct RefusalText {
   std::string reason;
   std::string field;
-  std::string message;
+  Explanation message;
 };
 
 /// The ledger's decision on an envelope: its position in the log, or a refusal.

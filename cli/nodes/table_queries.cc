@@ -31,9 +31,8 @@ constexpr std::int64_t kWorkbookTimeoutFactor = 3;
 template <typename Value>
 Result<Value> explain_table_file(Result<Value> result, const std::string& file) {
   if (result || result.error().reason != Reason::STORE_CORRUPT) return result;
-  return fail(Reason::STORE_CORRUPT, file,
-              "this is not a readable SQLite database. Give a file that `kimberlite audit --sqlite` wrote, and unpack "
-              "it first if it is in an archive.");
+  return fail(Reason::STORE_CORRUPT, file, "this is not a readable SQLite database",
+              "Give a file that `kimberlite audit --sqlite` wrote, and unpack it first if it is in an archive.");
 }
 
 Result<tables::QueryResult> query_table_file(const std::string& file, const tables::Query& query) {
@@ -88,16 +87,17 @@ Result<std::vector<NodeAddress>> nodes_for_query(const Context& context, const t
   std::vector<NodeAddress> nodes = config.default_first();
   std::erase_if(nodes, [](const NodeAddress& node) { return node.http.empty(); });
   if (nodes.empty())
-    return fail(Reason::BAD_REQUEST, "--http",
-                "no node has an HTTP address. Give one with --http, or query an SQLite file with --tables.");
+    return fail(Reason::BAD_REQUEST, "--http", "no node has an HTTP address",
+                "Give one with --http, or query an SQLite file with --tables.");
   std::erase_if(nodes, [&](const NodeAddress& node) {
     return node.genesis && has_confidential_values(*node.genesis) && has_condition_on_dollars(query) &&
            !is_own_node(context, config, node);
   });
   if (nodes.empty())
-    return fail(Reason::BAD_REQUEST, "CONDITION",
-                "a condition on dollars would reveal the amount to another government, and no node of your own is "
-                "available. Omit the condition, or query a file from `kimberlite audit --sqlite` with --tables.");
+    return fail(
+        Reason::BAD_REQUEST, "CONDITION",
+        "a condition on dollars would reveal the amount to another government, and no node of your own is available",
+        "Omit the condition, or query a file from `kimberlite audit --sqlite` with --tables.");
   return nodes;
 }
 
@@ -209,8 +209,8 @@ Result<void> check_party(const Context& context, const std::string& code, const 
                query_tables(context, {.table = table, .conditions = {{"key", code}}, .limit = 1}, file));
     if (!found.rows.empty()) return {};
   }
-  return fail(Reason::NOT_FOUND, "PARTICIPANT",
-              code + " is not a known participant or observer. Run `kimberlite query participants` for a list.");
+  return fail(Reason::NOT_FOUND, "PARTICIPANT", code + " is not a known participant or observer",
+              "Run `kimberlite query participants` for a list.");
 }
 
 bool tables_are_building(const Error& refusal) {

@@ -85,9 +85,8 @@ Result<std::unique_ptr<TileSource>> open_tiles(const std::string& url_or_folder,
   const auto url = parse_http_url(
       has_scheme ? url_or_folder : std::string(kHttpScheme).append(address ? address->to_string() : url_or_folder));
   if (!url || (!has_scheme && url->server.port.empty())) {
-    return fail(Reason::BAD_REQUEST, url_or_folder,
-                "this is neither an existing folder nor a URL. Give a folder, or a URL such as http://192.0.2.7:7300 "
-                "or http://[::1]:7300.");
+    return fail(Reason::BAD_REQUEST, url_or_folder, "this is neither an existing folder nor a URL",
+                "Give a folder, or a URL such as http://192.0.2.7:7300 or http://[::1]:7300.");
   }
   std::string prefix = url->target;
   while (prefix.ends_with('/')) prefix.pop_back();

@@ -73,8 +73,8 @@ std::multimap<std::string, std::string> seeds_in_opening(const std::string& body
 Result<Keyring> load_keyring(const GlobalOptions& options, const Digest& chain_id, std::string_view participant) {
   std::error_code status;
   if (!options.viewing_keys.empty() && !std::filesystem::is_directory(options.viewing_keys, status))
-    return fail(Reason::BAD_REQUEST, "--viewing-keys",
-                options.viewing_keys + " is not a folder. Give the folder that contains the viewing keys.");
+    return fail(Reason::BAD_REQUEST, "--viewing-keys", options.viewing_keys + " is not a folder",
+                "Give the folder that contains the viewing keys.");
   Keyring keyring(chain_id);
   TRY(add_home_viewing_keys(
       keyring,

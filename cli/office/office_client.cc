@@ -32,10 +32,8 @@ Result<OfficeClient> OfficeClient::connect(const GlobalOptions& options, const s
                call_unless_silent(node, {NodePort::kHttp, timeout_ms}, [&] { return http->participant(); }));
     if (host == party) return OfficeClient(std::move(http));
   }
-  return fail(Reason::BAD_CONFIGURATION, "node",
-              "only the node of " + party +
-                  " may receive the names of companies. List that node and its HTTP address in client.toml, or give "
-                  "them with --node and --http.");
+  return fail(Reason::BAD_CONFIGURATION, "node", "only the node of " + party + " may receive the names of companies",
+              "List that node and its HTTP address in client.toml, or give them with --node and --http.");
 }
 
 Result<std::map<std::string, std::string>> OfficeClient::company_names() {

@@ -67,7 +67,7 @@ std::string describe_uncompared(const std::set<Epoch>& epochs) {
 
 void print_comparison(std::ostream& out, const LogComparison& comparison, Epoch epoch) {
   if (comparison.status != LogComparison::Status::kInLog) {
-    if (comparison.error) out << "COMPARISON FAILED: " << printable(comparison.error->message) << '\n';
+    if (comparison.error) out << "COMPARISON FAILED: " << printable(comparison.error->message.text()) << '\n';
     out << describe_uncompared({epoch}) << '\n';
     if (!comparison.error)
       out << "To compare it, run `kimberlite verify FILE --tiles URL` with a node that you trust.\n";
@@ -84,7 +84,7 @@ void print_comparison(std::ostream& out, const LogComparison& comparison, Epoch 
         << (changes.unread == 0       ? "the state or the concerns"
             : changes.changed.empty() ? "the file's records"
                                       : "other records")
-        << " have changed since: " << printable(changes.obstacle) << (changes.obstacle.ends_with('.') ? "\n" : ".\n");
+        << " have changed since: " << printable(changes.obstacle.sentences()) << '\n';
   out << '\n';
   print_changed_records(out, changes);
   if (!comparison.is_outdated()) return;
@@ -101,7 +101,7 @@ void print_comparison(std::ostream& out, const LogComparison& comparison, Epoch 
 boost::json::object comparison_to_json(const LogComparison& comparison) {
   boost::json::object object{{"status", comparison_status_name(comparison.status)}};
   if (!comparison.source.empty()) object["source"] = comparison.source;
-  if (comparison.error) object["message"] = comparison.error->message;
+  if (comparison.error) object["message"] = comparison.error->message.text();
   if (!comparison.fork_file.empty()) object["fork_file"] = comparison.fork_file;
   if (comparison.log_size) {
     object["log_size"] = comparison.log_size->value;
@@ -112,7 +112,7 @@ boost::json::object comparison_to_json(const LogComparison& comparison) {
   const RecordChanges& changes = comparison.changes;
   object["records"] = comparison.is_current() ? "current" : comparison.is_outdated() ? "outdated" : "unknown";
   object["unread"] = changes.unread;
-  if (!changes.obstacle.empty()) object["message"] = changes.obstacle;
+  if (!changes.obstacle.empty()) object["message"] = changes.obstacle.text();
   if (!changes.height) return object;
   object["height"] = changes.height->value;
   object["block_time"] = format_time(changes.block_time);

@@ -45,7 +45,8 @@ class NodeProofs {
 
  private:
   Result<VerifiedFile> if_current(Result<VerifiedFile> fetched, const std::string& key) {
-    if (!fetched) return fail(fetched.error().reason, key, "the node's proof is invalid: " + fetched.error().message);
+    if (!fetched)
+      return fail(fetched.error().reason, key, fetched.error().message.prefixed("the node's proof is invalid: "));
     if (fetched->genesis.chain_id != genesis_.chain_id || fetched->proven.key != key)
       return fail(Reason::PROOF_INVALID, key, "the node returned a proof of another record");
     if (fetched->state_size < log_size_)
@@ -137,8 +138,8 @@ Result<CurrentRecords> records_from_node(TileSource& node, const VerifiedFile& f
   if (missing.size() > kSingleProofsMax) {
     missing.resize(kSingleProofsMax);
     current.failure = Error{Reason::FIELD_OUT_OF_RANGE, "records",
-                            absl::StrCat("more than ", kSingleProofsMax,
-                                         " of them need a proof of their own. Compare the file with a mirror.")};
+                            absl::StrCat("more than ", kSingleProofsMax, " of them need a proof of their own"),
+                            "Compare the file with a mirror."};
   }
   for (const std::string& key : missing) proofs.prefetch(key);
   for (const std::string& key : missing)
@@ -153,7 +154,7 @@ Result<CurrentRecords> records_from_mirror(TileSource& mirror, const VerifiedFil
   TRY_ASSIGN(const AuditReport report, audit_log(pinned, file.genesis, progress, &sink));
   if (report.findings.empty()) return sink.take();
   const Finding& finding = report.findings.front();
-  return fail(finding.reason, finding.place, finding.cause + ". For details, run `kimberlite audit` on it.");
+  return fail(finding.reason, finding.place, finding.cause, "For details, run `kimberlite audit` on it.");
 }
 
 }  // namespace kimberlite::cli

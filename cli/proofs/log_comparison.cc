@@ -50,8 +50,8 @@ class FileComparer {
       result_.status = Status::kFailed;
       result_.error = compared.error();
       result_.error->field = result_.source;
-      result_.error->message = "the file could not be compared with this log: " + compared.error().message;
-      if (!result_.error->message.ends_with('.')) result_.error->message += ". Try another node or mirror.";
+      result_.error->message = compared.error().message.prefixed("the file could not be compared with this log: ");
+      if (!result_.error->message.has_own_remedy()) result_.error->message.add_remedy("Try another node or mirror.");
     }
     return std::move(result_);
   }
@@ -59,21 +59,23 @@ class FileComparer {
  private:
   using Status = LogComparison::Status;
 
-  std::unexpected<Error> conclude(Status status, Reason reason, std::string field, std::string message) {
+  std::unexpected<Error> conclude(Status status, Reason reason, std::string_view field, std::string_view cause,
+                                  Remedy remedy) {
     result_.status = status;
-    result_.error = Error{reason, std::move(field), std::move(message)};
+    result_.error = Error{reason, field, cause, std::move(remedy)};
     return std::unexpected(*result_.error);
   }
 
   std::unexpected<Error> conclude_fork(const Fork& fork, const std::string& subject) {
     const auto saved = save_fork(file_.genesis, fork, beside_);
     if (saved) result_.fork_file = saved->string();
-    return conclude(Status::kFork, Reason::LOG_INCONSISTENT, "checkpoint",
-                    absl::StrCat(subject, " contradicts the log at ", result_.source,
-                                 ", and validators' keys signed both. Do not trust this file. ",
-                                 saved ? "Send the evidence " + result_.fork_file + " to the Chair."
-                                       : "The evidence could not be saved (" + saved.error().without_remedy() +
-                                             "). Copy the file to another folder, and verify it there."));
+    return conclude(
+        Status::kFork, Reason::LOG_INCONSISTENT, "checkpoint",
+        absl::StrCat(subject, " contradicts the log at ", result_.source, ", and validators' keys signed both"),
+        absl::StrCat("Do not trust this file. ",
+                     saved ? "Send the evidence " + result_.fork_file + " to the Chair."
+                           : "The evidence could not be saved (" + saved.error().without_remedy() +
+                                 "). Copy the file to another folder, and verify it there."));
   }
 
   /// A checkpoint has only the network's name, so the log of a namesake with the same keys would look like a fork.
@@ -84,8 +86,8 @@ class FileComparer {
     if (!genesis || genesis_in_layout_of(*genesis, file_.genesis.chain_id.hex())) return {};
     return conclude(Status::kOtherNetwork, Reason::WRONG_NETWORK, "genesis",
                     absl::StrCat("the file is for the network with the fingerprint ", file_.genesis.chain_id.hex(),
-                                 ", but the log at ", result_.source, " has ", genesis->chain_id.hex(),
-                                 ". Check --tiles. If it is right, do not trust this file."));
+                                 ", but the log at ", result_.source, " has ", genesis->chain_id.hex()),
+                    "Check --tiles. If it is right, do not trust this file.");
   }
 
   /// Reads the source's log, and fails if it disproves the file. The log may be too short to contain the file.
@@ -96,16 +98,17 @@ class FileComparer {
     result_.signed_at = cosigned_time(log.note, log.validators());
     // A fork file needs the hashes of the longer log, which a proof does not have.
     if (const auto epoch = disputed_epoch(file_.log, log); epoch && is_behind(log))
-      return conclude(
-          Status::kFork, Reason::LOG_INCONSISTENT, "epochs",
-          absl::StrCat("this file contradicts the log at ", result_.source, ", because they end epoch ", epoch->value,
-                       " with different blocks. Do not trust this file. Send it to the Chair."));
+      return conclude(Status::kFork, Reason::LOG_INCONSISTENT, "epochs",
+                      absl::StrCat("this file contradicts the log at ", result_.source, ", because they end epoch ",
+                                   epoch->value, " with different blocks"),
+                      "Do not trust this file. Send it to the Chair.");
     const Result<std::optional<Fork>> fork = is_behind(log) ? std::optional<Fork>() : find_fork(file_.log, log);
     if (fork && *fork) return conclude_fork(**fork, "this file");
     if (!check_signers_not_retired(file_.log, log))
       return conclude(Status::kRetiredKeys, Reason::PROOF_INVALID, "checkpoint",
                       absl::StrCat("this file was signed by the validators of epoch ", file_.proven.epoch.value,
-                                   " after they had been replaced. Do not trust this file. Send it to the Chair."));
+                                   " after they had been replaced"),
+                      "Do not trust this file. Send it to the Chair.");
     TRY(fork);
     TRY(check_signers_not_retired(log, file_.log));
     return log;
@@ -126,9 +129,9 @@ class FileComparer {
     return records_from_mirror(*reader, file_, log, [&](std::uint64_t done, std::uint64_t) { progress.update(done); });
   }
 
-  /// Returns why the source may lack the newest blocks, or "".
-  [[nodiscard]] std::string sign_of_lag(ComparedSource kind) const {
-    if (kind == ComparedSource::kStaleNode) return "the node reports that it may be behind. Try another node.";
+  /// Returns why the source may lack the newest blocks, or an empty explanation.
+  [[nodiscard]] Explanation sign_of_lag(ComparedSource kind) const {
+    if (kind == ComparedSource::kStaleNode) return {"the node reports that it may be behind", "Try another node."};
     return describe_old_log(file_.genesis, result_.changes.block_time);
   }
 
@@ -148,14 +151,13 @@ class FileComparer {
     if (is_behind(log))
       return conclude(Status::kLogBehind, Reason::UNAVAILABLE, "--tiles",
                       absl::StrCat("the log at ", result_.source, " has only ", format_count(log.checkpoint.size.value),
-                                   " entries, but the file claims ", format_count(file_.log.checkpoint.size.value),
-                                   ". Either that log is behind, or the file is forged. Try another node, or update "
-                                   "the mirror."));
+                                   " entries, but the file claims ", format_count(file_.log.checkpoint.size.value)),
+                      "Either that log is behind, or the file is forged. Try another node, or update the mirror.");
     const Result<CurrentRecords> current = read_current_records(log, is_node);
     if (result_.error) return std::unexpected(*result_.error);
     result_.status = Status::kInLog;
     result_.changes = find_record_changes(file_, current);
-    if (std::string lag = sign_of_lag(kind); !lag.empty() && result_.changes.obstacle.empty()) {
+    if (Explanation lag = sign_of_lag(kind); !lag.empty() && result_.changes.obstacle.empty()) {
       if (result_.is_current()) result_.changes.freshness = Freshness::kUnknown;
       result_.changes.obstacle = std::move(lag);
     }
@@ -175,10 +177,10 @@ LogComparison compare_file_with_log(const Context& context, const VerifiedFile& 
   return FileComparer(context, file, tiles, evidence_beside).run();
 }
 
-std::string describe_old_log(const GenesisDocument& genesis, TimeMs last_block_time) {
+Explanation describe_old_log(const GenesisDocument& genesis, TimeMs last_block_time) {
   const std::chrono::milliseconds age{absl::ToUnixMillis(absl::Now()) - last_block_time.value};
-  if (age <= kComparedLogAgeMax || genesis.genesis->clock() == v1::CLOCK_REPLAY) return "";
-  return "that log is more than a day old by this computer's clock. Update the mirror, or try another node.";
+  if (age <= kComparedLogAgeMax || genesis.genesis->clock() == v1::CLOCK_REPLAY) return {};
+  return {"that log is more than a day old by this computer's clock", "Update the mirror, or try another node."};
 }
 
 }  // namespace kimberlite::cli

@@ -46,7 +46,8 @@ struct LogComparison {
 LogComparison compare_file_with_log(const Context& context, const VerifiedFile& file, const std::string& tiles,
                                     const std::filesystem::path& evidence_beside);
 
-/// Returns a warning if the log is too old to be current, or "". Real time has no meaning on a replay network.
-std::string describe_old_log(const GenesisDocument& genesis, TimeMs last_block_time);
+/// Returns a warning if the log is too old to be current, or an empty explanation. Real time has no meaning on a
+/// replay network.
+Explanation describe_old_log(const GenesisDocument& genesis, TimeMs last_block_time);
 
 }  // namespace kimberlite::cli

@@ -33,7 +33,7 @@ struct RecordChanges {
   Freshness freshness{};
   std::vector<ChangedFileRecord> changed = {};  ///< in the order of the keys, without the clock of a replay network
   std::size_t unread{};                         ///< the number of the file's records whose current value is unknown
-  std::string obstacle = {};                    ///< why the result is incomplete, or empty
+  Explanation obstacle = {};                    ///< why the result is incomplete, or empty
   std::optional<Height> height = {};            ///< the block that the file was compared with, if any record was read
   TimeMs block_time = {};
   std::string state = {};                                       ///< the certificate's state now, or empty

@@ -22,7 +22,8 @@ Result<void> verify_finalization(const v1::QuorumCertificate& certificate, const
   if (certificate.epoch() == 0 || std::cmp_greater(certificate.epoch() - 1, links.size()))
     return fail(Reason::PROOF_INVALID, "epoch",
                 "the signatures in the node's evidence cannot be verified, because the node did not prove which nodes "
-                "were validators at that time. Check another node with --node.");
+                "were validators at that time",
+                "Check another node with --node.");
   TRY_ASSIGN(const auto known,
              verify_epoch_chain(genesis, std::span<const v1::EpochLink* const>(links.data(), certificate.epoch() - 1)));
   const ValidatorSet& voters = known.sets.back();
@@ -37,16 +38,18 @@ Result<void> verify_sides(const v1::RecoveryConflict& conflict, const GenesisDoc
                           const v1::EpochChain& epochs) {
   if (conflict.recovery().rescue().empty())
     return fail(Reason::PROOF_INVALID, "recovery",
-                "the node reports a conflicting disaster recovery, but that recovery is not signed by root keys. Do "
-                "not rely on this report. Check another node with --node.");
+                "the node reports a conflicting disaster recovery, but that recovery is not signed by root keys",
+                "Do not rely on this report. Check another node with --node.");
   if (!conflict.has_finalization())
     return fail(Reason::PROOF_TRUNCATED, "finalization",
                 "the node reports that a disaster recovery conflicts with one of its blocks, but has no finalization "
-                "certificate to prove that the block is final. Check another node with --node.");
+                "certificate to prove that the block is final",
+                "Check another node with --node.");
   if (conflict.finalization().block() == conflict.recovery().block())
-    return fail(Reason::PROOF_INVALID, "finalization",
-                "the node reports a conflict between a disaster recovery and a final block, but both are the same "
-                "block. Do not rely on this report. Check another node with --node.");
+    return fail(
+        Reason::PROOF_INVALID, "finalization",
+        "the node reports a conflict between a disaster recovery and a final block, but both are the same block",
+        "Do not rely on this report. Check another node with --node.");
   TRY(verify_finalization(conflict.recovery(), genesis, epochs));
   return verify_finalization(conflict.finalization(), genesis, epochs);
 }
@@ -57,7 +60,7 @@ ReportedConflict verify_conflict(v1::RecoveryConflict conflict, std::string node
                                  const v1::EpochChain& epochs) {
   ReportedConflict reported{.conflict = std::move(conflict), .node = std::move(node), .signers = {}, .fault = {}};
   if (const auto verified = verify_sides(reported.conflict, genesis, epochs); !verified) {
-    reported.fault = verified.error().message;
+    reported.fault = verified.error().message.text();
     return reported;
   }
   for (const Validator& signer : recovery_signers(reported.conflict.recovery()))

@@ -54,9 +54,10 @@ class HomeSearch {
     std::vector<fs::directory_entry> entries;
     for (const auto& entry : fs::directory_iterator(folder, fs::directory_options::skip_permission_denied, ignored)) {
       if (++entries_seen_ > kHomeSearchEntriesMax)
-        return fail(Reason::BAD_REQUEST, "--home",
-                    "the home folder has more than " + std::to_string(kHomeSearchEntriesMax) +
-                        " files to search for proofs. Use a folder that contains only this network's files.");
+        return fail(
+            Reason::BAD_REQUEST, "--home",
+            "the home folder has more than " + std::to_string(kHomeSearchEntriesMax) + " files to search for proofs",
+            "Use a folder that contains only this network's files.");
       entries.push_back(entry);
     }
     std::ranges::sort(entries);
@@ -138,9 +139,8 @@ class HashSources {
     readers_.emplace_back([size, tiles = tile_nodes(**source, size)](unsigned level, std::uint64_t index) {
       const bool within = index < (size.value >> level);
       return within ? tiles(level, index)
-                    : fail(Reason::NOT_FOUND, "",
-                           "this copy of the log ends before the entries that must be checked. Use a more recent copy "
-                           "of the log.");
+                    : fail(Reason::NOT_FOUND, "", "this copy of the log ends before the entries that must be checked",
+                           "Use a more recent copy of the log.");
     });
     sources_.push_back(*std::move(source));
   }

@@ -62,7 +62,7 @@ void print_block_events(std::ostream& out, const v1::RescueProposal& proposal, c
     out << "\nWARNING: an older release made this proposal, so the events in its block cannot be verified or shown.\n";
   for (const auto& envelope : verified_envelopes(proposal, plan)) {
     if (!envelope) {
-      out << "\nWARNING: the block has an envelope that cannot be read: " << printable(envelope.error().message)
+      out << "\nWARNING: the block has an envelope that cannot be read: " << printable(envelope.error().message.text())
           << '\n';
       continue;
     }

@@ -31,11 +31,11 @@ Result<std::string> read_checked(const std::filesystem::path& file, const Recove
   if (lines.empty()) return text;
   const std::string earlier = lines.back().substr(0, lines.back().find(' '));
   if (earlier == plan.block.hex() || earlier == ungrouped_fingerprint(std::string(superseded))) return text;
-  return fail(Reason::RECOVERY_ALREADY_SIGNED, "FILE",
-              "a different proposal was already signed in this home folder for epoch " +
-                  std::to_string(plan.last.epoch.value) +
-                  ". Signing two proposals for one epoch can fork the log. Add --supersede " + earlier +
-                  " only if all signers agree that the earlier proposal will never be carried out.");
+  return fail(
+      Reason::RECOVERY_ALREADY_SIGNED, "FILE",
+      "a different proposal was already signed in this home folder for epoch " + std::to_string(plan.last.epoch.value),
+      "Signing two proposals for one epoch can fork the log. Add --supersede " + earlier +
+          " only if all signers agree that the earlier proposal will never be carried out.");
 }
 
 }  // namespace

@@ -66,9 +66,8 @@ Result<void> submit_sample(const Context& context, const SampleNetwork& network,
     std::ostringstream output;
     if (run(command, output, output) == ExitCode::kOk) return {};
     context.err << output.str();
-    return fail(Reason::UNAVAILABLE, "sample",
-                "the sample is incomplete, for the reason above. Run the command again, or delete " +
-                    network.home.string() + " to start over.");
+    return fail(Reason::UNAVAILABLE, "sample", "the sample is incomplete, for the reason above",
+                "Run the command again, or delete " + network.home.string() + " to start over.");
   };
   TRY(run_quietly({"import", events}));
   return run_quietly({"document", "add", report, "--as", "BW", "--audience", "public", "--yes"});
@@ -82,7 +81,7 @@ Result<void> post_sample_request(const Context& context, HttpGet& http, const bo
     TRY_ASSIGN(const auto response, http.post(text_at(request, "path"), boost::json::serialize(request.at("body"))));
     if (!response.contains(R"("refusal":)")) return {};
     if (std::chrono::steady_clock::now() > until)
-      return fail(Reason::UNAVAILABLE, "sample", "a node refused a name: " + response + ". Run the command again.");
+      return fail(Reason::UNAVAILABLE, "sample", "a node refused a name: " + response, "Run the command again.");
   }
 }
 
@@ -113,8 +112,8 @@ Result<std::string> load_sample(const Context& context, const std::filesystem::p
   std::error_code ignored;
   if (!std::filesystem::exists(sample_folder(home), ignored) ||
       !document.genesis->network_name().starts_with("kimberlite.example/"))
-    return fail(Reason::BAD_REQUEST, "--home",
-                "this network was not created for the sample. Run `kimberlite sandbox start --sample`.");
+    return fail(Reason::BAD_REQUEST, "--home", "this network was not created for the sample",
+                "Run `kimberlite sandbox start --sample`.");
   TRY_ASSIGN(const auto config, load_client_config(options));
   TRY_ASSIGN(const auto status,
              call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));

@@ -43,7 +43,7 @@ std::string check_whole_number(const std::string& text, std::uint64_t least) {
 
 std::string normalize_host_port(std::string& text) {
   const auto address = parse_host_port(text, {});
-  if (!address) return address.error().message;
+  if (!address) return address.error().message.text();
   if (address->port == 0) return quoted_excerpt(text) + " has port 0. Use HOST:PORT with a port from 1 to 65535.";
   text = address->to_string();
   return "";

@@ -58,17 +58,17 @@ Result<std::string> state_key_of(std::string_view typed) {
   // Reject lower-case codes. A proof that "participant/bw" is absent could be mistaken for a proof about BW.
   const bool of_party = known != nullptr && known->key_suffix == "code";
   if (of_party && typed.find_first_of("abcdefghijklmnopqrstuvwxyz", kind.size()) != std::string_view::npos)
-    return fail(Reason::BAD_REQUEST, std::string(typed),
-                "the code contains lower-case letters. Write it in capital letters, as in participant/BW.");
+    return fail(Reason::BAD_REQUEST, std::string(typed), "the code contains lower-case letters",
+                "Write it in capital letters, as in participant/BW.");
   if (is_key && !of_certificate && known != nullptr) return std::string(typed);
   if (is_key && !of_certificate && !typed.empty())
     return fail(Reason::BAD_REQUEST, std::string(typed),
-                "the ledger has no records of the kind \"" + std::string(kind) +
-                    "\". Start the key with a known kind, such as certificate/, participant/ or measure/.");
+                "the ledger has no records of the kind \"" + std::string(kind) + "\"",
+                "Start the key with a known kind, such as certificate/, participant/ or measure/.");
   return fail(Reason::MALFORMED_NUMBER, std::string(typed),
-              "this is not a certificate number or the key of a ledger record. Give a number such as BW-0002601 or "
-              "IN-T000017, or a "
-              "key such as participant/BW, write-off/IN-2027-014 or review/RV-BW-2007.");
+              "this is not a certificate number or the key of a ledger record",
+              "Give a number such as BW-0002601 or IN-T000017, or a key such as participant/BW, write-off/IN-2027-014 "
+              "or review/RV-BW-2007.");
 }
 
 }  // namespace kimberlite::cli

@@ -33,8 +33,8 @@ Result<void> read_prefix(TileSource& tiles, Fork& fork) {
   // Without this check, a server could frame the signers with a forged tile.
   if (has_proven_prefix(fork)) return {};
   return fail(Reason::PROOF_INVALID, tiles.name(),
-              "the hash tiles (the files with the log's hashes) do not match the signed checkpoint. Get the log from "
-              "another node or mirror.");
+              "the hash tiles (the files with the log's hashes) do not match the signed checkpoint",
+              "Get the log from another node or mirror.");
 }
 
 }  // namespace
@@ -68,11 +68,11 @@ Result<std::optional<Fork>> find_fork(const SignedLog& one, const SignedLog& oth
 Result<void> check_fork(const Fork& fork) {
   if (!has_proven_prefix(fork))
     return fail(Reason::PROOF_INVALID, "consistency",
-                "the hashes do not lead to the longer log's signed root, so this file proves no fork. Ask its sender "
-                "for the original.");
+                "the hashes do not lead to the longer log's signed root, so this file proves no fork",
+                "Ask its sender for the original.");
   if (is_contradiction(fork)) return {};
   return fail(Reason::PROOF_INVALID, "prefix_root",
-              "both checkpoints belong to the same log, so this file proves no fork.");
+              "both checkpoints belong to the same log, so this file proves no fork", Remedy::none());
 }
 
 }  // namespace kimberlite::cli

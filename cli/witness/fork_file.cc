@@ -23,7 +23,7 @@ constexpr std::string_view kForkFormat = "kimberlite/fork-evidence/1";
 constexpr std::size_t kRootDigitsInName = 16;
 
 std::unexpected<Error> bad_fork_field(const std::string& name, const std::string& expected) {
-  return fail(Reason::MALFORMED, name, "this field must be " + expected + ". Ask the sender for the original file.");
+  return fail(Reason::MALFORMED, name, "this field must be " + expected, "Ask the sender for the original file.");
 }
 
 Result<std::string> base64_field(const json::value* value, const std::string& name) {
@@ -83,13 +83,12 @@ bool is_fork_file(std::string_view bytes) {
 Result<ProvenFork> verify_fork_file(std::string_view bytes) {
   const auto file = parse_object(decode_text_file(bytes), "");
   if (!file)
-    return fail(Reason::MALFORMED, "",
-                "this evidence of a fork is truncated or damaged, because it is not valid JSON. Ask the sender for the "
-                "original file.");
+    return fail(Reason::MALFORMED, "", "this evidence of a fork is truncated or damaged, because it is not valid JSON",
+                "Ask the sender for the original file.");
   const json::value* format = file->if_contains("format");
   if (format == nullptr || *format != json::value(kForkFormat))
-    return fail(Reason::MALFORMED, "format",
-                "this release reads only the format " + std::string(kForkFormat) + ". Use a newer release.");
+    return fail(Reason::MALFORMED, "format", "this release reads only the format " + std::string(kForkFormat),
+                "Use a newer release.");
   TRY_ASSIGN(const auto genesis_bytes, base64_field(file->if_contains("genesis"), "genesis"));
   auto genesis = parse_genesis(genesis_bytes);
   if (!genesis) return bad_fork_field("genesis", "a valid genesis document");
@@ -121,8 +120,8 @@ Result<void> check_no_known_fork(const fs::path& beside) {
   if (fork_files(beside).empty()) return {};
   return fail(Reason::LOG_INCONSISTENT, "",
               (beside / kSplitViewFolder).string() +
-                  " has the evidence of a fork, so validators have also signed a different log. Ask the Chair which "
-                  "one is the true log, and then move that folder away.");
+                  " has the evidence of a fork, so validators have also signed a different log",
+              "Ask the Chair which one is the true log, and then move that folder away.");
 }
 
 Result<fs::path> save_note(const SignedLog& log, const fs::path& beside) {
@@ -136,8 +135,8 @@ Result<fs::path> save_fork(const GenesisDocument& genesis, const Fork& fork, con
   const fs::path folder = beside / kSplitViewFolder;
   if (fork_files(beside).size() >= kForkFilesMax)
     return fail(Reason::FIELD_OUT_OF_RANGE, folder.string(),
-                "the folder already has the evidence of " + std::to_string(kForkFilesMax) +
-                    " forks. Move those files elsewhere.");
+                "the folder already has the evidence of " + std::to_string(kForkFilesMax) + " forks",
+                "Move those files elsewhere.");
   fs::path file = folder / (file_name_of(fork.shorter.checkpoint) + "_" + file_name_of(fork.longer.checkpoint) +
                             std::string(kForkExtension));
   TRY(make_folder(folder));

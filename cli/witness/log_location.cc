@@ -19,9 +19,8 @@ Result<std::unique_ptr<TileSource>> open_any_node(const Context& context) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   const auto nodes = http_nodes(config);
   if (!nodes)
-    return fail(
-        Reason::BAD_REQUEST, "--http",
-        "no configured node has an HTTP address. Specify one with --http, or specify a copy of the log with --tiles.");
+    return fail(Reason::BAD_REQUEST, "--http", "no configured node has an HTTP address",
+                "Specify one with --http, or specify a copy of the log with --tiles.");
   return open_tiles_of_any_node(*nodes, context.timeout_ms());
 }
 
@@ -35,7 +34,8 @@ Result<GenesisDocument> fingerprinted_genesis(const Context& context, const LogL
   if (auto original = genesis_in_layout_of(genesis, trusted)) return *std::move(original);
   return fail(Reason::WRONG_NETWORK, source->name(),
               "the genesis document of this log has the fingerprint " + genesis.chain_id.hex() +
-                  ", which differs from --fingerprint. Check the fingerprint and the location of the log.");
+                  ", which differs from --fingerprint",
+              "Check the fingerprint and the location of the log.");
 }
 
 }  // namespace
@@ -55,10 +55,8 @@ Result<std::unique_ptr<TileSource>> open_log(const Context& context, const std::
     std::error_code status;
     if (std::filesystem::is_directory(tiles, status) &&
         !std::filesystem::exists(std::filesystem::path(tiles) / "checkpoint", status)) {
-      return fail(Reason::BAD_REQUEST, "--tiles",
-                  tiles +
-                      " is not a copy of a log, because it has no checkpoint file. Specify a folder that `kimberlite "
-                      "mirror` created.");
+      return fail(Reason::BAD_REQUEST, "--tiles", tiles + " is not a copy of a log, because it has no checkpoint file",
+                  "Specify a folder that `kimberlite mirror` created.");
     }
   }
   const std::string& place = tiles.empty() ? context.options.http : tiles;

@@ -66,11 +66,10 @@ bool continues_log(const SignedLog& log, const SignedLog& earlier) {
 Error fork_error(const TileSource& source, const Result<fs::path>& evidence) {
   return {
       Reason::LOG_INCONSISTENT, source.name(),
-      "this source serves a log that conflicts with a log that this machine saw before, and validators signed both. " +
-          (evidence ? "Send the evidence to the Chair. Anybody can check it with `kimberlite verify " +
-                          evidence->string() + "`."
-                    : "Inform the Chair. No file with the evidence was written (" + evidence.error().without_remedy() +
-                          ").")};
+      "this source serves a log that conflicts with a log that this machine saw before, and validators signed both",
+      (evidence
+           ? "Send the evidence to the Chair. Anybody can check it with `kimberlite verify " + evidence->string() + "`."
+           : "Inform the Chair. No file with the evidence was written (" + evidence.error().without_remedy() + ").")};
 }
 
 LogMemory::LogMemory(Options options, const GenesisDocument& genesis, int lock)
@@ -88,18 +87,18 @@ Result<std::unique_ptr<LogMemory>> LogMemory::open(Options options, const Genesi
   std::unique_ptr<LogMemory> memory(new LogMemory(std::move(options), genesis, lock));
   // A network file system may be unable to lock a folder, and can still hold a mirror.
   if (::flock(lock, LOCK_EX) != 0 && errno == EINTR)
-    return fail(Reason::STORE_IO, folder.string(), "another process is using this folder. Try again later.");
+    return fail(Reason::STORE_IO, folder.string(), "another process is using this folder", "Try again later.");
   if (const auto there = read_file(folder / "genesis.json");
       there && normalize_text_file(*there) != normalize_text_file(genesis.bytes))
     return fail(Reason::BAD_REQUEST, (folder / "genesis.json").string(),
-                "the folder contains a different genesis document, so it was not changed. Choose another folder.");
+                "the folder contains a different genesis document, so it was not changed", "Choose another folder.");
   TRY_ASSIGN(memory->tiles_, open_tiles(folder.string(), 0));
   auto stored = read_signed_log(*memory->tiles_, genesis);
   if (stored) {
     memory->longest_ = *std::move(stored);
   } else if (stored.error().reason != Reason::NOT_FOUND) {
-    stored.error().message +=
-        " Restore " + folder.string() + " from a backup, or move it away to start again without it.";
+    stored.error().message.add_remedy("Restore " + folder.string() +
+                                      " from a backup, or move it away to start again without it.");
     return std::unexpected(std::move(stored.error()));
   }
   return memory;
@@ -122,8 +121,8 @@ Result<std::optional<Fork>> LogMemory::find_fork_within(const SignedLog& shorter
   if (auto fork = find_fork(*longest_, shorter)) return fork;
   verified_ = {};
   return fail(Reason::STORE_CORRUPT, options_.folder.string(),
-              "hashes in this folder are missing or damaged, so the logs could not be compared. To repair them, run "
-              "the command with a node that is up to date.");
+              "hashes in this folder are missing or damaged, so the logs could not be compared",
+              "To repair them, run the command with a node that is up to date.");
 }
 
 // Otherwise a source could have a forked checkpoint forgotten, by withholding its hashes.
@@ -148,7 +147,7 @@ Result<void> LogMemory::compare_deferred(const SignedLog& presented) {
     const auto log = read_deferred(file, genesis_);
     if (!log || log->checkpoint.size != size)
       return fail(Reason::STORE_CORRUPT, file.string(),
-                  "this checkpoint is damaged, so it cannot be compared with the log. Move the file away.");
+                  "this checkpoint is damaged, so it cannot be compared with the log", "Move the file away.");
     TRY_ASSIGN(const auto fork, find_fork_within(*log));
     if (fork) {
       const auto evidence = save_fork(genesis_, *fork, options_.evidence_beside);
@@ -199,7 +198,8 @@ Result<CopiedTiles> LogMemory::observe(const SignedLog& presented, const CopyPro
   if (size.value > kRememberedLeavesMax)
     return fail(Reason::PROOF_INVALID, presented.tiles->name(),
                 "the checkpoint claims " + std::to_string(size.value) + " log entries, but at most " +
-                    std::to_string(kRememberedLeavesMax) + " can be copied. Do not rely on it, and inform the Chair.");
+                    std::to_string(kRememberedLeavesMax) + " can be copied",
+                "Do not rely on it, and inform the Chair.");
   CopiedTiles copied;
   if (!longest_ || (size >= longest_->checkpoint.size && size > verified_)) {
     const std::vector<TileId> tiles = tiles_since(verified_, size, options_.keeps_entries);

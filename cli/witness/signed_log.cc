@@ -39,9 +39,9 @@ Result<SignedLog> read_signed_log(TileSource& source, const GenesisDocument& gen
   auto log = verify_signed_log(std::move(note), std::move(chain), genesis);
   if (!log) {
     const Error& error = log.error();
-    return fail(error.reason, source.name() + "/checkpoint",
-                (error.field.empty() ? "signed note" : error.field) + ": " + error.message +
-                    (error.message.ends_with('.') ? "" : ".") + " Do not rely on this copy of the log.");
+    Explanation message = error.message.prefixed((error.field.empty() ? "signed note" : error.field) + ": ");
+    message.add_remedy("Do not rely on this copy of the log.");
+    return fail(error.reason, source.name() + "/checkpoint", std::move(message));
   }
   log->tiles = &source;
   return log;
@@ -54,8 +54,8 @@ Result<void> check_signers_not_retired(const SignedLog& log, const SignedLog& kn
   return fail(Reason::PROOF_INVALID, log.tiles != nullptr ? log.tiles->name() : "checkpoint",
               "the validators of epoch " + std::to_string(log.epoch().value) + " signed this log of " +
                   std::to_string(log.checkpoint.size.value) +
-                  " entries, but they had been replaced before the log reached that size. Do not rely on it, and "
-                  "inform the Chair.");
+                  " entries, but they had been replaced before the log reached that size",
+              "Do not rely on it, and inform the Chair.");
 }
 
 }  // namespace kimberlite::cli

@@ -53,8 +53,8 @@ class TileCopier {
  private:
   static bool is_edge(const TileId& tile) { return !tile.entries && tile.width < kTileWidth; }
 
-  static std::unexpected<Error> altered(const std::string& path, std::string what) {
-    return fail(Reason::PROOF_INVALID, path, std::move(what));
+  static std::unexpected<Error> altered(const std::string& path, const std::string& cause) {
+    return fail(Reason::PROOF_INVALID, path, cause);
   }
 
   static Result<void> check_size(const TileId& tile, std::string_view bytes) {

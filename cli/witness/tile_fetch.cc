@@ -82,8 +82,8 @@ NodeReader tile_nodes(TileSource& source, LogSize size) {
     const std::uint64_t end = begin + (std::uint64_t{1} << above);
     if (bytes.size() < end * Digest::kSize)
       return fail(Reason::PROOF_INVALID, source.name() + "/" + tile.path(),
-                  "this tile (a file of the log's hashes) is too short, so some hashes are missing. Get the log from "
-                  "another node or mirror.");
+                  "this tile (a file of the log's hashes) is too short, so some hashes are missing",
+                  "Get the log from another node or mirror.");
     CompactRange row;
     for (std::uint64_t at = begin; at < end; ++at)
       row.append(*Digest::from_bytes(std::string_view(bytes).substr(at * Digest::kSize, Digest::kSize)));

@@ -17,9 +17,8 @@ bool may_read_document(const Reader& reader, const v1::DocumentRecord& document)
 
 Result<void> may_download_document(const Reader& reader, const std::optional<v1::DocumentRecord>& document) {
   if (!document || !may_read_document(reader, *document))
-    return fail(Reason::NOT_FOUND, "document",
-                "this document does not exist, or you may not read it. Check its party and digest, and use a key from "
-                "its audience.");
+    return fail(Reason::NOT_FOUND, "document", "this document does not exist, or you may not read it",
+                "Check its party and digest, and use a key from its audience.");
   if (document->withdrawn_ms() == 0 || (reader.role == KeyRole::kGovernment && reader.is_local)) return {};
   return std::unexpected(document_withdrawn_error(*document));
 }
@@ -31,10 +30,10 @@ Error document_withdrawn_error(const v1::DocumentRecord& document) {
 
 Result<void> may_upload_document(const Reader& reader, std::string_view party) {
   if (reader.role != KeyRole::kNone && reader.role != KeyRole::kApplicant && reader.party == party) return {};
-  return fail(Reason::NOT_A_PARTICIPANT, "document",
-              "only a participant or an observer can upload a document, and only in its own name. Send an access token "
-              "that a root, office, delegate or observer key of " +
-                  std::string(party) + " has signed.");
+  return fail(
+      Reason::NOT_A_PARTICIPANT, "document",
+      "only a participant or an observer can upload a document, and only in its own name",
+      "Send an access token that a root, office, delegate or observer key of " + std::string(party) + " has signed.");
 }
 
 }  // namespace kimberlite::access

@@ -14,7 +14,7 @@
 namespace kimberlite::access {
 namespace {
 
-std::unexpected<Error> refuse(const std::string& why) {
+std::unexpected<Error> refuse(const Explanation& why) {
   return fail(Reason::PASS_REFUSED, "pass", why);
 }
 
@@ -43,9 +43,8 @@ Result<Reader> reader_of(const ledger::Transaction& state, const v1::NetworkReco
   const bool left = (participant && participant->withdrawn_ms() != 0 && participant->withdrawn_ms() <= time.value) ||
                     (observer && observer->left_ms() != 0);
   if (left && !has_reapplied(state, key))
-    return refuse(key.party() +
-                  " has left the Kimberley Process, so its keys no longer give read access. Use the key of a current "
-                  "participant, observer or trader.");
+    return refuse({key.party() + " has left the Kimberley Process, so its keys no longer give read access",
+                   "Use the key of a current participant, observer or trader."});
   const bool is_participant = ledger::is_member_at(state, key.party(), time);
   if (accepts_delegates && is_participant && key.kind() == v1::KEY_KIND_DELEGATE)
     return Reader{.role = KeyRole::kDelegate};
@@ -67,8 +66,8 @@ Result<Reader> reader_of(const ledger::Transaction& state, const v1::NetworkReco
                     .is_observer = true,
                     .role = KeyRole::kObserver};
     default:
-      return refuse("this key of " + key.party() +
-                    " does not give read access. Use a root, office, node, observer or trader key.");
+      return refuse({"this key of " + key.party() + " does not give read access",
+                     "Use a root, office, node, observer or trader key."});
   }
 }
 
@@ -115,8 +114,8 @@ Result<Reader> ReadAccess::token_holder(const Caller& caller, const AccessContex
                   format_time(context.now));
   if (token.until.value > context.now.value + kAccessTokenLifetimeMs + kClockSkewMs)
     return refuse(
-        "the access token is valid until " + format_time(token.until) +
-        ", but its lifetime may be at most 15 minutes. Check the clock of the machine that signed the token.");
+        {"the access token is valid until " + format_time(token.until) + ", but its lifetime may be at most 15 minutes",
+         "Check the clock of the machine that signed the token."});
   auto reader = holder_of_key(token.key, token.party, context.state, context.block_time, caller.accepts_delegates);
   if (!reader) return reader;
   reader->expires_at = token.until;

@@ -197,26 +197,29 @@ constexpr std::string_view kAuditingKeys = "a participant or, if values are conf
 std::unexpected<Error> audit_denied(std::string_view what) {
   return fail(Reason::NOT_A_PARTICIPANT, std::string(what),
               "this network is members-only, and its log and proofs contain prices and unpublished review findings, "
-              "which observers may not read. Only a network with confidential values lets observers audit it. To read "
-              "this data, use the key of a participant (--read-as CODE).");
+              "which observers may not read",
+              "Only a network with confidential values lets observers audit it. To read this data, use the key of a "
+              "participant (--read-as CODE).");
 }
 
 }  // namespace
 
 std::unexpected<Error> access_denied(const Reader& reader, std::string_view what, std::string_view whose) {
-  std::string message =
-      "this network is members-only. To read this data, use the key of " + std::string(whose) +
-      " (--read-as CODE), or connect from an address that the node's operator has listed in access.readers.";
+  Explanation message(
+      "this network is members-only",
+      "To read this data, use the key of " + std::string(whose) +
+          " (--read-as CODE), or connect from an address that the node's operator has listed in access.readers.");
   if (reader.scope == AccessScope::kOwnApplication)
-    message += " " + reader.participant +
-               " has not been admitted yet, so its key can read only its own application and reviews.";
+    message.add_remedy(reader.participant +
+                       " has not been admitted yet, so its key can read only its own application and reviews.");
   if (reader.scope == AccessScope::kOwnKeys)
-    message +=
-        " An administrator can read only public records and its participant's keys (kimberlite query key_status).";
+    message.add_remedy(
+        "An administrator can read only public records and its participant's keys (kimberlite query key_status).");
   if (!reader.unrecognized_host.empty())
-    message += " This node does not recognize " + quoted_excerpt(reader.unrecognized_host) +
-               " as its own host name. Connect by IP address, or ask the node's operator to set listen.public_address.";
-  return fail(Reason::NOT_A_PARTICIPANT, std::string(what), std::move(message));
+    message.add_remedy(
+        "This node does not recognize " + quoted_excerpt(reader.unrecognized_host) +
+        " as its own host name. Connect by IP address, or ask the node's operator to set listen.public_address.");
+  return fail(Reason::NOT_A_PARTICIPANT, what, std::move(message));
 }
 
 Result<void> may_read_record(const Reader& reader, std::string_view key, const std::optional<std::string>& value,
@@ -301,9 +304,9 @@ bool may_open_values(const Reader& reader, const v1::CertificateRecord& certific
 }
 
 std::unexpected<Error> values_denied(std::string_view what) {
-  return fail(Reason::NOT_A_PARTICIPANT, std::string(what),
-              "values are confidential on this network. A node shows them only to its own government, and to that "
-              "government's traders whom the certificate names. Use such a key, and connect to your own node.");
+  return fail(Reason::NOT_A_PARTICIPANT, std::string(what), "values are confidential on this network",
+              "A node shows them only to its own government, and to that government's traders whom the certificate "
+              "names. Use such a key, and connect to your own node.");
 }
 
 }  // namespace kimberlite::access

@@ -41,6 +41,7 @@ ledger::Refusal redacted_refusal(const StateReader& state, TimeMs block_time, co
   const Reader reader = signer.value_or(Reader{});
   if (reader.scope == AccessScope::kEverything || reader.scope == AccessScope::kWithoutDollars) return refusal;
   const bool about_event = refusal.field.starts_with("events[");
+  // The remedy is replaced too, because even the corrections that it suggests reveal the record's state.
   if (about_event && !may_read_subject(reader, state, content.events(static_cast<int>(refusal.event_index))))
     refusal.message = "the details are hidden because the signing key may not read the record that this event concerns";
   return refusal;

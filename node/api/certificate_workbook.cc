@@ -173,19 +173,18 @@ Result<void> check_search_is_whole(tables::Database& database, const WorkbookReq
   TRY_ASSIGN(auto rows, tables::open_rows_as(database, request.reader, search, request.matches));
   TRY_ASSIGN(const auto numbers, selected_numbers(rows));
   if (numbers.size() < tables::kSearchCandidatesMax) return {};
-  return fail(Reason::BAD_REQUEST, "text",
-              "the search finds too many certificates for a complete workbook. Search for a longer text, or use "
-              "filters instead.");
+  return fail(Reason::BAD_REQUEST, "text", "the search finds too many certificates for a complete workbook",
+              "Search for a longer text, or use filters instead.");
 }
 
 Result<void> check_workbook_query(const tables::Query& query) {
   if (query.table != "certificates" && query.table != "parcels")
     return fail(Reason::BAD_REQUEST, "format",
-                "only the tables \"certificates\" and \"parcels\" are available as a workbook. Query one of them, or "
-                "choose CSV.");
+                "only the tables \"certificates\" and \"parcels\" are available as a workbook",
+                "Query one of them, or choose CSV.");
   if (query.sums || query.limit != tables::kAllRows || !query.after.empty())
-    return fail(Reason::BAD_REQUEST, "format",
-                "a workbook lists all matching certificates. Remove sums, limit, offset and after, or choose CSV.");
+    return fail(Reason::BAD_REQUEST, "format", "a workbook lists all matching certificates",
+                "Remove sums, limit, offset and after, or choose CSV.");
   return {};
 }
 
@@ -199,8 +198,8 @@ Result<CertificateWorkbook> certificate_workbook(tables::Database& database, con
   TRY_ASSIGN(const auto numbers, selected_numbers(cursor));
   if (numbers.size() > kWorkbookCertificatesMax)
     return fail(Reason::BAD_REQUEST, "format",
-                absl::StrCat("a workbook holds at most ", kWorkbookCertificatesMax,
-                             " certificates. Select fewer, such as those of one quarter, or choose CSV."));
+                absl::StrCat("a workbook holds at most ", kWorkbookCertificatesMax, " certificates"),
+                "Select fewer, such as those of one quarter, or choose CSV.");
   TRY(check_search_is_whole(database, request));
 
   const std::vector<WorkbookColumn> columns = workbook_columns();

@@ -41,7 +41,8 @@ class CountedResponse final : public grpc::ServerUnaryReactor {
     if (kCopies * bytes > kGrpcResponseBytesMax) {
       return refuse({Reason::BAD_REQUEST, "answer",
                      "the response would be " + std::to_string(bytes) + " bytes long, but the limit is " +
-                         std::to_string(kGrpcResponseBytesMax / kCopies) + " bytes. Request less data at a time."});
+                         std::to_string(kGrpcResponseBytesMax / kCopies) + " bytes",
+                     "Request less data at a time."});
     }
     refuse({Reason::OVERLOADED, "answer", "the node has reached its memory limit for unsent responses"});
   }

@@ -59,9 +59,8 @@ Result<void> GrpcListener::listen(const std::string& listen) {
     if (error == asio::error::address_in_use) break;
   }
   if (!listeners_.empty() && error != asio::error::address_in_use) return {};
-  return fail(Reason::BAD_CONFIGURATION, "listen.grpc",
-              "cannot listen on " + listen + ": " + error.message() +
-                  ". Check the setting listen.grpc, and that no other process uses the port.");
+  return fail(Reason::BAD_CONFIGURATION, "listen.grpc", "cannot listen on " + listen + ": " + error.message(),
+              "Check the setting listen.grpc, and that no other process uses the port.");
 }
 
 void GrpcListener::start(std::chrono::milliseconds send_timeout, const Accepted& accepted) {

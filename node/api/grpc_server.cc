@@ -57,8 +57,8 @@ class RunningServer final : public GrpcServer {
     builder.RegisterService(&node_);
     server_ = builder.BuildAndStart();
     if (!server_)
-      return fail(Reason::BAD_CONFIGURATION, "listen.grpc",
-                  "the gRPC server failed to start. Look for `grpc` events in the node's log for the cause.");
+      return fail(Reason::BAD_CONFIGURATION, "listen.grpc", "the gRPC server failed to start",
+                  "Look for `grpc` events in the node's log for the cause.");
     report_health();
     listener_->start(std::chrono::milliseconds(kGrpcKeepaliveTimeoutMs), [this](int descriptor) {
       grpc::experimental::ExternalConnectionAcceptor::NewConnectionParameters connection;

@@ -2,8 +2,11 @@
 
 #include <grpcpp/server_context.h>
 
-#include "kimberlite/v1/service.pb.h"
+#include <cstddef>
+#include <string>
+
 #include "proto/base/printable.h"
+#include "proto/text/error_json.h"
 
 namespace kimberlite::api {
 
@@ -30,11 +33,26 @@ grpc::StatusCode status_code(Reason reason) {
   }
 }
 
-grpc::Status to_status(const Error& error, grpc::CallbackServerContext& context) {
+v1::RefusalDetail to_refusal_detail(const Error& error) {
+  const Explanation message = printable_explanation(error.message);
   v1::RefusalDetail detail;
   detail.set_reason(std::string(reason_name(error.reason)));
   detail.set_field(printable(error.field));
-  detail.set_message(printable(error.message));
+  detail.set_message(message.text());
+  const Remedy& remedy = message.remedy();
+  v1::RefusalExplanation& parts = *detail.mutable_explanation();
+  parts.set_cause(message.cause());
+  if (const auto& text = remedy.text()) parts.set_remedy(*text);
+  for (const std::string& correction : remedy.corrections()) parts.add_corrections(correction);
+  parts.set_field(remedy.field());
+  return detail;
+}
+
+grpc::Status to_status(const Error& error, grpc::CallbackServerContext& context) {
+  // A status repeats the message in its metadata, and by default a client rejects more than 8 KiB of metadata.
+  constexpr std::size_t kExplainedDetailBytesMax = 2'048;
+  v1::RefusalDetail detail = to_refusal_detail(error);
+  if (detail.ByteSizeLong() > kExplainedDetailBytesMax) detail.clear_explanation();
   context.AddTrailingMetadata("kimberlite-reason", detail.reason());
   v1::RpcStatus status;
   status.set_code(status_code(error.reason));

@@ -4,6 +4,7 @@
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/api/epoch_links.h"
+#include "node/api/grpc_status.h"
 #include "node/guidance/concerns/related_records.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/printable.h"
@@ -14,10 +15,8 @@ namespace kimberlite::api {
 namespace {
 
 void fill(const ledger::Refusal& refusal, v1::RefusalDetail& out) {
-  out.set_reason(std::string(reason_name(refusal.reason)));
+  out = to_refusal_detail({refusal.reason, refusal.field, refusal.message});
   out.set_event_index(refusal.event_index);
-  out.set_field(printable(refusal.field));
-  out.set_message(printable(refusal.message));
 }
 
 v1::Outcome to_outcome(runtime::Outcome outcome) {
@@ -63,7 +62,7 @@ v1::SubmitResponse submit_response(const Digest& id, const runtime::SubmitResult
 v1::SubmitResponse service_error_response(const Digest& id, const Error& why) {
   v1::SubmitResponse response;
   response.set_envelope_id(std::string(id.view()));
-  fill({why.reason, 0, why.field, why.message}, *response.mutable_refusal());
+  *response.mutable_refusal() = to_refusal_detail(why);
   return response;
 }
 

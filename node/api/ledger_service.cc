@@ -125,8 +125,8 @@ grpc::ServerUnaryReactor* LedgerService::ListState(grpc::CallbackServerContext* 
   if (request->prefix().size() > kKeyBytesMax || request->page_token().size() > kKeyBytesMax ||
       !request->page_token().starts_with(request->page_token().empty() ? "" : request->prefix())) {
     return refuse(*context, {Reason::BAD_REQUEST, "page_token",
-                             "the page token does not match the prefix, or one of them is too long. Use the "
-                             "next_page_token of the previous response, with the same prefix."});
+                             "the page token does not match the prefix, or one of them is too long",
+                             "Use the next_page_token of the previous response, with the same prefix."});
   }
   const std::size_t size = request->page_size() == 0 ? kPageDefault : request->page_size();
   const auto snapshot = node_.snapshot();
@@ -173,10 +173,9 @@ grpc::ServerUnaryReactor* LedgerService::Prove(grpc::CallbackServerContext* cont
   if (request->key().empty() || request->key().size() > kKeyBytesMax)
     return refuse(*context, {Reason::BAD_REQUEST, "key", kKeyLengthMessage});
   if (at->tip().height.value == 0)
-    return refuse(
-        *context,
-        {Reason::UNAVAILABLE, "checkpoint",
-         "no proof is available because the network has no final block yet. Try again after the first block."});
+    return refuse(*context, {Reason::UNAVAILABLE, "checkpoint",
+                             "no proof is available because the network has no final block yet",
+                             "Try again after the first block."});
   auto* reactor = new CountedResponse(*context, response_slots_);
   const auto prove = [this, response, reactor, at, caller, wanted = *request](const runtime::Checkpoints::Note& note) {
     runtime::lower_thread_priority();

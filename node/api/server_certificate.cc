@@ -19,14 +19,13 @@ namespace {
 constexpr std::size_t kPemBytesMax = 1024UL * 1024;
 
 std::unexpected<Error> unusable_certificate(const CertificateFiles& files, const std::string& why) {
-  return fail(Reason::BAD_CONFIGURATION, files.certificate.string(),
-              "cannot load the TLS certificate: " + why + ". Set tls.certificate_file to a readable PEM file.");
+  return fail(Reason::BAD_CONFIGURATION, files.certificate.string(), "cannot load the TLS certificate: " + why,
+              "Set tls.certificate_file to a readable PEM file.");
 }
 
 std::unexpected<Error> unusable_key(const CertificateFiles& files, const std::string& why) {
-  return fail(Reason::BAD_CONFIGURATION, files.key.string(),
-              "cannot load the TLS private key: " + why +
-                  ". Set tls.key_file to a readable PEM file that matches the certificate.");
+  return fail(Reason::BAD_CONFIGURATION, files.key.string(), "cannot load the TLS private key: " + why,
+              "Set tls.key_file to a readable PEM file that matches the certificate.");
 }
 
 /// Returns a pair that has only its two texts.
@@ -107,7 +106,7 @@ Result<void> ServerCertificate::replace_pair_if_changed() {
 Result<void> ServerCertificate::renew() {
   const std::lock_guard renewal(renewal_mutex_);
   Result<void> renewed = replace_pair_if_changed();
-  const std::string problem = renewed ? "" : renewed.error().message;
+  const std::string problem = renewed ? "" : renewed.error().message.text();
   const std::lock_guard lock(mutex_);
   if (std::exchange(problem_, problem) != problem && !renewed)
     runtime::log_event(runtime::Level::kWarn, "certificate_refused", {{"why", renewed.error().to_string()}});

@@ -6,7 +6,7 @@ namespace kimberlite::api {
 namespace {
 
 std::unexpected<Error> token_expired_error() {
-  return fail(Reason::UNAVAILABLE, "pass", "the access token has expired. Reconnect with a new token.");
+  return fail(Reason::UNAVAILABLE, "pass", "the access token has expired", "Reconnect with a new token.");
 }
 
 }  // namespace

@@ -17,9 +17,8 @@ Submission open_submission(const grpc::ByteBuffer& request, const Digest& chain_
   grpc::ByteBuffer bytes(request);
   if (!grpc::SerializationTraits<v1::SubmitRequest>::Deserialize(&bytes, &parsed).ok())
     return {{},
-            fail(Reason::MALFORMED, "request",
-                 "the request cannot be parsed as a SubmitRequest message. Check how your client encodes the gRPC "
-                 "request.")};
+            fail(Reason::MALFORMED, "request", "the request cannot be parsed as a SubmitRequest message",
+                 "Check how your client encodes the gRPC request.")};
   // Re-serialising is safe: a valid SignedEnvelope has a single canonical encoding, so this yields the bytes that the
   // client sent.
   const std::string signed_bytes = parsed.envelope().SerializeAsString();

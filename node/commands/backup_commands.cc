@@ -63,7 +63,7 @@ void print_counts(const backup::Backup& contents, office::StoreKind kind) {
 std::string tls_problem_of(const runtime::Configuration& configuration) {
   if (configuration.tls_certificate_file.empty()) return {};
   const auto pair = api::load_tls_pair({configuration.tls_certificate_file, configuration.tls_key_file});
-  return pair ? "" : pair.error().field + ": " + pair.error().message;
+  return pair ? "" : pair.error().field + ": " + pair.error().message.text();
 }
 
 void warn_about_tls(const std::string& problem) {
@@ -115,9 +115,10 @@ void print_contents(const backup::Backup& contents, std::uint64_t log_entries,
 
 Result<void> check_complete(const backup::Backup& contents) {
   if (contents.manifest().omitted.empty()) return {};
-  return fail(Reason::STORE_IO, contents.folder().string(),
-              "the backup lacks the parts that are marked OMITTED, but its other parts can be restored. Keep your "
-              "earlier backups, run `kimberlited doctor`, and make a new backup when you have fixed the cause.");
+  return fail(
+      Reason::STORE_IO, contents.folder().string(),
+      "the backup lacks the parts that are marked OMITTED, but its other parts can be restored",
+      "Keep your earlier backups, run `kimberlited doctor`, and make a new backup when you have fixed the cause.");
 }
 
 Result<void> run_backup(const std::string& file, const BackupArguments& arguments) {
@@ -211,9 +212,8 @@ Result<void> run_restore(const std::string& file, const BackupArguments& argumen
   // Without the node's own file, the backup's relative paths would point into the current folder.
   if (std::error_code ignored; !arguments.only.empty() && !std::filesystem::exists(file, ignored) &&
                                (only_keys || !std::filesystem::exists(configuration.data_dir, ignored)))
-    return fail(Reason::BAD_CONFIGURATION, "--config",
-                "--only needs an existing node, but there is no file " + file +
-                    ". Name the node's configuration, as in --config /etc/kimberlite/kimberlited.toml.");
+    return fail(Reason::BAD_CONFIGURATION, "--config", "--only needs an existing node, but there is no file " + file,
+                "Name the node's configuration, as in --config /etc/kimberlite/kimberlited.toml.");
   if (only_keys) return restore_missing_keys(contents, configuration);
   if (!arguments.only.empty()) return restore_one_database(contents, configuration, arguments.only);
   TRY_ASSIGN(const auto restored, restore_and_report(contents, file, configuration));
@@ -286,17 +286,17 @@ Result<backup::Restored> restore_and_report(const backup::Backup& contents, cons
 
 Result<void> check_undamaged(const backup::Backup& contents, const backup::DamagedFiles& damaged) {
   if (damaged.empty()) return {};
-  std::string advice;
+  Explanation message("the node was restored without the damaged files that are marked NOT RESTORED");
   bool has_other_files = false;
   for (const auto& [file, why] : damaged)
     if (const auto kind = backup::store_kind_of(file.native()))
-      advice += " Run `kimberlited restore BACKUP --only " + std::string(runtime::private_data::part_of(*kind)) +
-                "` with another copy or an earlier backup.";
+      message.add_remedy("Run `kimberlited restore BACKUP --only " +
+                         std::string(runtime::private_data::part_of(*kind)) +
+                         "` with another copy or an earlier backup.");
     else
       has_other_files = true;
-  if (has_other_files) advice += " See \"If the backup is damaged\" in manual/operations/recover.md.";
-  return fail(Reason::STORE_CORRUPT, contents.folder().string(),
-              "the node was restored without the damaged files that are marked NOT RESTORED." + advice);
+  if (has_other_files) message.add_remedy("See \"If the backup is damaged\" in manual/operations/recover.md.");
+  return fail(Reason::STORE_CORRUPT, contents.folder().string(), message);
 }
 
 std::string node_key_proof(const SecretKey& key, const std::string& participant) {

@@ -154,7 +154,7 @@ void examine_genesis_layout(const runtime::Configuration& configuration, Genesis
   if (!stored) return report.problem("genesis", stored.error().to_string());
   if (stored->genesis.chain_id != genesis.chain_id)
     report.problem("genesis", "the node uses the chain id in its store, because " +
-                                  explain_layout_mismatch(genesis, stored->genesis.chain_id.hex()));
+                                  explain_layout_mismatch(genesis, stored->genesis.chain_id.hex()).text());
   else if (const std::string warning = genesis_layout_warning(genesis); !warning.empty())
     report.check("genesis", stored->confirmed ? "" : warning,
                  "the network was founded with the line ends that this genesis document has, so do not convert them");
@@ -197,8 +197,8 @@ Result<v1::ViewingKeyRecord> fetch_viewing_key(const runtime::Configuration& con
   const boost::json::value body = boost::json::parse(response.body, error);
   const boost::json::value* fields = body.is_object() ? body.get_object().if_contains("record") : nullptr;
   if (fields != nullptr && fields->is_object() && message_from_json(fields->get_object(), record)) return record;
-  return fail(Reason::UNAVAILABLE, "listen.http",
-              "the node did not tell which viewing keys are registered. Run doctor again when the node is ready.");
+  return fail(Reason::UNAVAILABLE, "listen.http", "the node did not tell which viewing keys are registered",
+              "Run doctor again when the node is ready.");
 }
 
 void examine_viewing_keys(const runtime::Configuration& configuration, const GenesisDocument& genesis, bool running,
@@ -279,10 +279,10 @@ void examine_private_data(const runtime::private_data::Places& places, Report& r
 
 void examine_documents(const runtime::Configuration& configuration,
                        const Result<runtime::backup::DocumentNames>& listed, Report& report) {
-  if (!listed) return report.problem("documents", listed.error().message);
+  if (!listed) return report.problem("documents", listed.error().message.text());
   if (listed->empty()) return;
   const auto lost = runtime::backup::find_lost_documents(configuration, *listed);
-  report.check("documents", runtime::backup::documents_problem(configuration, lost),
+  report.check("documents", runtime::backup::documents_problem(configuration, lost).text(),
                absl::StrCat("the files of your own documents are intact (documents: ", listed->size(), ")"));
 }
 

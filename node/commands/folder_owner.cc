@@ -41,8 +41,8 @@ Result<void> as_folder_owner(const std::filesystem::path& folder, const std::fun
   const bool switched = setegid(owner->group) == 0 && seteuid(owner->user) == 0;
   Result<void> done = switched ? work()
                                : fail(Reason::STORE_IO, folder.string(),
-                                      "cannot switch to the owner of this folder, user " + std::to_string(owner->user) +
-                                          ". Run the command as that user.");
+                                      "cannot switch to the owner of this folder, user " + std::to_string(owner->user),
+                                      "Run the command as that user.");
   const bool restored =
       seteuid(0) == 0 && setegid(group) == 0 && (!left_groups || setgroups(groups.size(), groups.data()) == 0);
   KIMBERLITE_ASSERT(restored, "a process that was root can become root again");

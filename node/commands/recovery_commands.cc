@@ -43,11 +43,11 @@ struct Arguments {
 Result<std::string> read_whole(const std::filesystem::path& file) {
   std::error_code ignored;
   if (!std::filesystem::exists(file, ignored))
-    return fail(Reason::NOT_FOUND, file.string(), "the file does not exist. Check the path.");
+    return fail(Reason::NOT_FOUND, file.string(), "the file does not exist", "Check the path.");
   std::ifstream stream(file, std::ios::binary);
   if (!stream || std::filesystem::is_directory(file, ignored))
-    return fail(Reason::BAD_REQUEST, file.string(),
-                "cannot read the file. Check its permissions, and that it is not a folder.");
+    return fail(Reason::BAD_REQUEST, file.string(), "cannot read the file",
+                "Check its permissions, and that it is not a folder.");
   return std::string(std::istreambuf_iterator<char>(stream), std::istreambuf_iterator<char>());
 }
 
@@ -68,11 +68,11 @@ Result<std::vector<std::string>> read_all(const std::vector<std::string>& files,
 Result<void> check_writable(const std::string& file) {
   std::error_code ignored;
   if (std::filesystem::exists(file, ignored))
-    return fail(Reason::BAD_REQUEST, file, "the file already exists. Choose another path with --out.");
+    return fail(Reason::BAD_REQUEST, file, "the file already exists", "Choose another path with --out.");
   const auto folder = std::filesystem::absolute(file, ignored).parent_path();
   if (::access(folder.c_str(), W_OK) != 0)
-    return fail(Reason::BAD_REQUEST, file,
-                "the file's folder does not exist or is not writable. Choose another path with --out.");
+    return fail(Reason::BAD_REQUEST, file, "the file's folder does not exist or is not writable",
+                "Choose another path with --out.");
   return {};
 }
 
@@ -119,9 +119,8 @@ Result<runtime::Statement> make_statement(const runtime::StoppedNode& node, cons
         node, {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = true});
     if (!preview) return preview;
     if (!operator_confirms(*preview))
-      return fail(Reason::BAD_REQUEST, "",
-                  "you did not confirm the recovery statement. Nothing was changed. To write the statement, run the "
-                  "command again and confirm.");
+      return fail(Reason::BAD_REQUEST, "", "you did not confirm the recovery statement",
+                  "Nothing was changed. To write the statement, run the command again and confirm.");
   }
   return runtime::make_recovery_statement(
       node, {.now = runtime::wall_now_ms(), .new_key = arguments.new_key, .drill = arguments.dry_run});

@@ -20,9 +20,8 @@ Result<void> switch_user(uid_t user, gid_t group, const char* name) {
   const int groups_set = name == nullptr ? setgroups(0, nullptr) : initgroups(name, group);
   if (groups_set == 0 && setgid(group) == 0 && setuid(user) == 0) return {};
   const std::string why = std::strerror(errno);
-  return fail(Reason::BAD_REQUEST, "--user",
-              "cannot switch to user " + std::to_string(user) + " (" + why +
-                  "). Run `kimberlited doctor` as root or as that user.");
+  return fail(Reason::BAD_REQUEST, "--user", "cannot switch to user " + std::to_string(user) + " (" + why + ")",
+              "Run `kimberlited doctor` as root or as that user.");
 }
 
 Result<void> switch_user(const passwd& account) {
@@ -55,8 +54,8 @@ Result<void> switch_to_service_user(const std::string& name, const std::filesyst
   if (!name.empty()) {
     const passwd* account = getpwnam(name.c_str());
     if (account != nullptr) return switch_user(*account);
-    return fail(Reason::BAD_REQUEST, "--user",
-                "user " + name + " does not exist. Specify the user that runs the node.");
+    return fail(Reason::BAD_REQUEST, "--user", "user " + name + " does not exist",
+                "Specify the user that runs the node.");
   }
   const auto account = service_account(data_dir);
   if (!account) return {};

@@ -47,8 +47,8 @@ std::size_t count_links(const std::vector<Step>& steps) {
 std::unexpected<Error> too_many_sources(const std::string& id, std::size_t limit, std::string_view unit) {
   return fail(Reason::BAD_REQUEST, "number",
               absl::StrCat("the sources of ", id, " have more than ", limit, " ", std::string(unit),
-                           ", which is the limit of an evidence file. Request the evidence for each of its sources "
-                           "instead."));
+                           ", which is the limit of an evidence file"),
+              "Request the evidence for each of its sources instead.");
 }
 
 /// Returns `find` without the certificates that do not draw on anything in `state`.
@@ -72,15 +72,15 @@ Result<void> parse_evidence(std::string_view file, v1::CustodyEvidence& evidence
   const std::string_view format = file.substr(std::min(file.size(), kFormatOffset), kEvidenceFormat1.size());
   if (format.starts_with(kEvidenceFormatFamily) && format.size() == kEvidenceFormat1.size() &&
       !is_known_evidence_format(format))
-    return fail(Reason::FIELD_OUT_OF_RANGE, "format",
-                "this release supports only formats 1 and 2 of evidence files. Use a release that supports this file's "
-                "format, or fetch the evidence again.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "format", "this release supports only formats 1 and 2 of evidence files",
+                "Use a release that supports this file's format, or fetch the evidence again.");
   const StrictLimits limits{.text_bytes_max = kNoteBytesMax,
                             .repeated_max = std::max<std::size_t>(kEvidenceRecordsMax, kEpochLinksMax)};
   if (auto parsed = parse_strict(file, evidence, limits); !parsed) {
-    const std::string damage = describe_text_damage(file);
-    return fail(parsed.error().reason, parsed.error().field,
-                damage.empty() ? "the evidence file is damaged or incomplete: " + parsed.error().message : damage);
+    const Explanation damage = describe_text_damage(file);
+    return fail(
+        parsed.error().reason, parsed.error().field,
+        damage.empty() ? parsed.error().message.prefixed("the evidence file is damaged or incomplete: ") : damage);
   }
   if (!is_known_evidence_format(evidence.format()))
     return fail(Reason::MALFORMED, "format", "this is not an evidence file for a chain of custody");
@@ -203,8 +203,8 @@ Result<v1::CustodyEvidence> select_evidence(const StateReader& state, const Find
   } else {
     TRY(corrections);
     if (first_incomplete(*reexports))
-      return fail(Reason::UNAVAILABLE, "number",
-                  "a re-export changed while the node collected the evidence. Try again.");
+      return fail(Reason::UNAVAILABLE, "number", "a re-export changed while the node collected the evidence",
+                  "Try again.");
   }
   values.erase(ledger::key_of<v1::CertificateRecord>(id));
   for (auto& [key, value] : values) {

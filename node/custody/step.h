@@ -57,8 +57,8 @@ struct Step {
 /// Returns the BAD_REQUEST error for records that the rules cannot have written, such as a cycle.
 inline std::unexpected<Error> impossible_chain(const std::string& name) {
   return fail(Reason::BAD_REQUEST, "number",
-              "the records hold a weight or a source for " + name +
-                  " that the rules do not allow. If you queried tables, build them again from the log.");
+              "the records hold a weight or a source for " + name + " that the rules do not allow",
+              "If you queried tables, build them again from the log.");
 }
 
 }  // namespace kimberlite::custody

@@ -54,9 +54,8 @@ struct TradeGraph {
 
 /// Returns the OVERLOADED error for flows that exceed one of the TradeLimits.
 inline std::unexpected<Error> too_many_shares(std::size_t limit, const std::string& unit) {
-  return fail(Reason::OVERLOADED, "table",
-              "dividing these goods needs more than " + std::to_string(limit) + " " + unit +
-                  ". Narrow the query to one year, quarter, exporter or importer.");
+  return fail(Reason::OVERLOADED, "table", "dividing these goods needs more than " + std::to_string(limit) + " " + unit,
+              "Narrow the query to one year, quarter, exporter or importer.");
 }
 
 }  // namespace kimberlite::custody

@@ -39,10 +39,10 @@
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
-#include "proto/base/printable.h"
 #include "proto/base/stale_node.h"
 #include "proto/messages/event.h"
 #include "proto/messages/strict.h"
+#include "proto/text/error_json.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::guidance {
@@ -52,11 +52,6 @@ namespace json = boost::json;
 
 /// The preview of a single allocation counts this many lots beyond those that it takes.
 constexpr std::size_t kPreviewedLotsMax = 50;
-
-json::object refusal_to_json(const Error& error) {
-  return {
-      {"reason", reason_name(error.reason)}, {"field", printable(error.field)}, {"message", printable(error.message)}};
-}
 
 /// Converts the path of a field in an event's message, such as "hs_lines[0].value_cents", to "hs[0].usd".
 std::string typed_path(const EventKind& kind, const std::string& field) {
@@ -116,7 +111,7 @@ bool states_a_price(const TypedEvent& one) {
 /// Adds the details of each row to its event. Fails with BAD_REQUEST.
 Result<void> add_rows(const json::value& rows, CompletionRequest& request) {
   if (!request.dry_run_key)
-    return fail(Reason::BAD_REQUEST, "rows", R"(the rows of a register need a dry run. Add "try": true.)");
+    return fail(Reason::BAD_REQUEST, "rows", "the rows of a register need a dry run", R"(Add "try": true.)");
   if (!rows.is_array() || rows.get_array().size() != request.events.size())
     return fail(Reason::BAD_REQUEST, "rows", "expected a list with one object for each event");
   for (std::size_t at = 0; at < request.events.size(); ++at) {
@@ -226,7 +221,7 @@ class RequestCompleter {
       if (RowPlan after = next_step(); after.step != Step::kSend) plan = std::move(after);
     }
     const bool is_left_out = plan.step == Step::kHold || plan.step == Step::kReject;
-    TRY_ASSIGN(json::object entry, is_left_out ? unsent_entry(one, "refusal", refusal_to_json(plan.cause))
+    TRY_ASSIGN(json::object entry, is_left_out ? unsent_entry(one, "refusal", error_to_json(plan.cause))
                                                : entry_for_listed_event(one, plan));
     if (text_at(entry.at("event").get_object(), "number") != text_at(one.typed, "number") &&
         event_certificate_number(*one.event) != number)
@@ -243,7 +238,7 @@ class RequestCompleter {
     };
     const auto reject = [&](RowPlan rejection) {
       plan = std::move(rejection);
-      return unsent_entry(one, "refusal", refusal_to_json(plan.cause));
+      return unsent_entry(one, "refusal", error_to_json(plan.cause));
     };
     const bool is_concerned = concerns_corrections(revealed_, party_, *one.event);
     const LineMatch match = is_write_off_line(*one.event) ? write_offs_.match(revealed_, {party_, now_}, *one.event)
@@ -267,8 +262,8 @@ class RequestCompleter {
             unfinished_correction(pending_, now_, corrected_.claim_accepted(revealed_, party_, *one.event))) {
       unfinished->why = "needs_signatures";
       unfinished->values.erase("correction");
-      unfinished->cause.message =
-          "this correction needs further signatures, so a row cannot complete it. Send it as a single event.";
+      unfinished->cause.message = Explanation("this correction needs further signatures, so a row cannot complete it",
+                                              "Send it as a single event.");
       return reject(*std::move(unfinished));
     }
     claim();
@@ -277,7 +272,7 @@ class RequestCompleter {
 
   /// If the event repeats one on the ledger, adds the result of comparing them to `plan`, unless that is null.
   Result<json::object> entry_for_event(const TypedEvent& one, RowPlan* plan = nullptr) {
-    if (!one.event) return unsent_entry(one, "refusal", refusal_to_json(one.event.error()));
+    if (!one.event) return unsent_entry(one, "refusal", error_to_json(one.event.error()));
     const Office office{.holder = signer_.holder(),
                         .day = request_.day,
                         .recorded_day = one.row ? one.row->day : std::nullopt,
@@ -356,7 +351,7 @@ class RequestCompleter {
     else if (request_.dry_run_key && !context_.status.is_progressing)
       return std::unexpected(stale_node_error(context_.status.why));
     else
-      entry["refusal"] = refusal_to_json(outcome.error());
+      entry["refusal"] = error_to_json(outcome.error());
     return entry;
   }
 

@@ -106,8 +106,8 @@ struct CompletionContext {
 /// add_to_json() in concerns/advice.h. Unless it has "refusal" or "on_ledger", it has "bytes": the canonical v1::Event
 /// of "event", in hex.
 ///
-/// A dry run applies the events in order. An event that the ledger would refuse then also has "refusal": {"reason":
-/// ..., "field": "carats", "message": ...}. An event that is already on the ledger has "on_ledger": true instead.
+/// A dry run applies the events in order. An event that the ledger would refuse then also has "refusal", from
+/// error_to_json(). An event that is already on the ledger has "on_ledger": true instead.
 /// An event that proposes, signs or rejects a correction has "correction", from review_to_json().
 /// One whose sources were allocated has "allocation" (stock/allocation.h), and any "refusal" even without a dry run.
 ///

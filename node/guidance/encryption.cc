@@ -129,12 +129,13 @@ class ValueChooser {
     if (moved == 0 && !receipt_->cancel()) return ChosenValue();
     if (revealed.received_value_cents() == 0)
       return fail(Reason::VIEWING_KEY, "keep_totals",
-                  "the receipt's values cannot be decrypted here, so their total cannot be kept. Use your own "
-                  "government's node or viewing key. If that key is lost, first state each delivery's value again.");
+                  "the receipt's values cannot be decrypted here, so their total cannot be kept",
+                  "Use your own government's node or viewing key. If that key is lost, first state each delivery's "
+                  "value again.");
     const std::int64_t cents = context_.open(certificate_.received_values(0)).value().cents - moved;
     if (cents <= 0)
-      return fail(Reason::BAD_AMOUNT, "value_cents",
-                  "this value would leave nothing for the first delivery. Give the value of the later delivery only.");
+      return fail(Reason::BAD_AMOUNT, "value_cents", "this value would leave nothing for the first delivery",
+                  "Give the value of the later delivery only.");
     TRY(ledger::require_value(cents));
     return seal({cents}, new_value_seed());
   }
@@ -148,8 +149,8 @@ class ValueChooser {
 
   static std::unexpected<Error> refuse_unopened() {
     return fail(Reason::MISSING_FIELD, "value_cents",
-                "the declared value cannot be decrypted here, so it cannot be filled in. Give the value in US dollars, "
-                "which the printed certificate shows.");
+                "the declared value cannot be decrypted here, so it cannot be filled in",
+                "Give the value in US dollars, which the printed certificate shows.");
   }
 
   /// Returns the value that a correction of the receipt restates, or 0 if it does not open.
@@ -217,8 +218,8 @@ class ValueChooser {
       if (!opened || opened->line_cents != amounts) return seal(amounts, new_value_seed());
     } else if (!keeps_order_of_lines()) {
       return fail(Reason::MISSING_FIELD, "value_cents",
-                  "the correction adds, removes or moves a goods line, so it cannot keep the declared value. Give the "
-                  "value of each line in US dollars.");
+                  "the correction adds, removes or moves a goods line, so it cannot keep the declared value",
+                  "Give the value of each line in US dollars.");
     }
     if (!opened && redirects()) return refuse_unopened();
     if (!opened || (!redirects() && !repairs_boxes())) return ChosenValue{declared(), opened ? opened->seed : ""};
@@ -278,8 +279,8 @@ Result<Encrypted> encrypt_prices(const EncryptionContext& context, const v1::Eve
   if (plaintext.empty() && (is_encrypted || has_first_value || kind.encrypted_value_field == nullptr))
     return Encrypted{event};
   if (is_encrypted)
-    return fail(Reason::VALUE_NOT_ENCRYPTED, plaintext,
-                "the event has both a plaintext value and an encrypted value. Give only one of them.");
+    return fail(Reason::VALUE_NOT_ENCRYPTED, plaintext, "the event has both a plaintext value and an encrypted value",
+                "Give only one of them.");
 
   const std::unique_ptr<google::protobuf::Message> message(content.message->New());
   message->CopyFrom(*content.message);

@@ -185,26 +185,29 @@ bool EarlierEvent::explains(std::string_view reason) const {
          std::ranges::any_of(kRepeatReasons, [&](Reason one) { return reason_name(one) == reason; });
 }
 
-std::string EarlierEvent::explain(const std::string& message) const {
+Explanation EarlierEvent::explain(const Explanation& message) const {
   if (why == kSeveralDeliveries)
-    return absl::StrCat("the row differs from the total received for ", id, " in ", comparison.describe(), ". ", note,
-                        "If the row is one of several deliveries, remove it, and record any new delivery with "
-                        "`kimberlite supplement ",
-                        id, "`. Otherwise, correct the row",
-                        remedy.empty() ? "." : ", or the ledger with `kimberlite correct receipt " + id + "`.");
+    return {absl::StrCat("the row differs from the total received for ", id, " in ", comparison.describe()),
+            absl::StrCat(note,
+                         "If the row is one of several deliveries, remove it, and record any new delivery with "
+                         "`kimberlite supplement ",
+                         id, "`. Otherwise, correct the row",
+                         remedy.empty() ? "." : ", or the ledger with `kimberlite correct receipt " + id + "`.")};
   if (!remedy.empty())
-    return absl::StrCat("the row differs from your entry for ", id, " in ", comparison.describe(), ". ", note,
-                        advice_to_correct(remedy, id),
-                        why.empty() ? "" : " Use a new number only if these are other goods.");
+    return {absl::StrCat("the row differs from your entry for ", id, " in ", comparison.describe()),
+            absl::StrCat(note, advice_to_correct(remedy, id),
+                         why.empty() ? "" : " Use a new number only if these are other goods.")};
   if (!why.empty())
-    return absl::StrCat("the row differs from your certificate ", id, " in ", comparison.describe(),
-                        why == kContradictsIssued
-                            ? ". Correct the row. If the certificate is wrong, void it with `kimberlite void` "
-                              "before you issue another. Otherwise, use"
-                            : ". Correct or remove the row, because the certificate can no longer be voided. Use",
-                        " a new number only if these are other goods.");
-  return absl::StrCat(message, message.ends_with('.') ? "" : ".", " The row differs from the ledger in ",
-                      comparison.describe(), ". Check the number, then correct or remove the row.");
+    return {absl::StrCat("the row differs from your certificate ", id, " in ", comparison.describe()),
+            absl::StrCat(why == kContradictsIssued
+                             ? "Correct the row. If the certificate is wrong, void it with `kimberlite void` "
+                               "before you issue another. Otherwise, use"
+                             : "Correct or remove the row, because the certificate can no longer be voided. Use",
+                         " a new number only if these are other goods.")};
+  Explanation extended = message;
+  extended.add_remedy(absl::StrCat("The row differs from the ledger in ", comparison.describe(),
+                                   ". Check the number, then correct or remove the row."));
+  return extended;
 }
 
 EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, std::string_view party,

@@ -10,6 +10,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/guidance/rows/comparison.h"
+#include "proto/base/explanation.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
@@ -30,7 +31,7 @@ struct EarlierEvent {
   /// Returns true if the differences are why a row that the rules refuse with this reason code is not skipped.
   [[nodiscard]] bool explains(std::string_view reason) const;
   /// Returns the differences and the fix. They follow the refusal's message, unless `why` is set.
-  [[nodiscard]] std::string explain(const std::string& message) const;
+  [[nodiscard]] Explanation explain(const Explanation& message) const;
 };
 
 /// Compares the fields of `event` with its certificate's record. An omitted field is not compared, unless its default

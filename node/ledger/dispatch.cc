@@ -78,8 +78,8 @@ Result<void> check_signer(const Context& context, const EventKind& event) {
   if (may_sign(event.option->signed_by()) || std::ranges::any_of(signers_of(event, context.rules_version), may_sign))
     return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-              concat({describe_signer(context.signer), " is not a kind of key that may sign the event ", event.name,
-                      ". Run `kimberlite help events` to see which key must sign."}));
+              concat({describe_signer(context.signer), " is not a kind of key that may sign the event ", event.name}),
+              "Run `kimberlite help events` to see which key must sign.");
 }
 
 }  // namespace

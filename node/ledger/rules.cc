@@ -95,11 +95,11 @@ Result<void> check_number_length(std::string_view long_number, std::uint32_t ver
   if (is_recorded_id(long_number) && !has_feature(version, RulesFeature::kUnconnectedParticipants))
     return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(long_number));
   if (long_number.empty() || has_feature(version, RulesFeature::kPrefixDigits)) return {};
-  const std::string message = invalid_number_message(long_number);
-  return fail(Reason::MALFORMED_NUMBER, "number",
-              concat({message, message.ends_with('?') ? "" : ".",
-                      " If the printed number has eight digits, do not shorten it. Such numbers require rules version ",
-                      std::to_string(first_version_with(RulesFeature::kPrefixDigits)), "."}));
+  Explanation message = invalid_number_message(long_number);
+  message.add_remedy(
+      concat({"If the printed number has eight digits, do not shorten it. Such numbers require rules version ",
+              std::to_string(first_version_with(RulesFeature::kPrefixDigits)), "."}));
+  return fail(Reason::MALFORMED_NUMBER, "number", message);
 }
 
 /// Checks that the rules version in force has this event and its fields, and allows the characters in its text. The
@@ -183,8 +183,8 @@ std::expected<void, Refusal> apply_events(Context& context, v1::KeyRecord& signe
 
 Error not_begun_error(TimeMs genesis_time) {
   return {Reason::NOT_YET_IN_FORCE, "genesis_time",
-          concat({"the network begins at ", format_time(genesis_time),
-                  " and records nothing before then. Send the event after that time."})};
+          concat({"the network begins at ", format_time(genesis_time), " and records nothing before then"}),
+          "Send the event after that time."};
 }
 
 std::expected<Applied, Refusal> apply_envelope(const StateReader& state, const BlockInfo& block,

@@ -29,7 +29,7 @@ struct Refusal {
   Reason reason{};
   std::uint32_t event_index{};
   std::string field;    ///< The path within the envelope, such as "events[0].certificate_issue.sources[1]".
-  std::string message;  ///< An explanation of the rule and of the offending value.
+  Explanation message;  ///< An explanation of the rule and of the offending value.
   /// The bytes of records read and written before the refusal, as Transaction::work_bytes() counts them.
   std::uint64_t work_bytes{};
 };

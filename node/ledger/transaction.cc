@@ -47,8 +47,8 @@ Result<void> Transaction::check_work() const {
   if (work_bytes_ <= kEnvelopeWorkBytesMax) return {};
   return fail(Reason::TOO_COSTLY, "",
               "this submission is too large to process at once, because it involves more than the limit of " +
-                  std::to_string(kEnvelopeWorkBytesMax) +
-                  " bytes of records. Send fewer events at a time, or list fewer sources on the certificate.");
+                  std::to_string(kEnvelopeWorkBytesMax) + " bytes of records",
+              "Send fewer events at a time, or list fewer sources on the certificate.");
 }
 
 bool Transaction::read(std::string_view key, google::protobuf::Message& record) const {

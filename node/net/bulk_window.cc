@@ -25,9 +25,8 @@ void BulkWindow::sent(std::size_t bytes, TimeMs now) {
 
 Result<void> BulkWindow::confirmed(std::size_t bytes, TimeMs now) {
   if (bytes > unconfirmed_)
-    return fail(Reason::MALFORMED, "frame.receipt",
-                "the peer confirmed more bytes than this node has sent. The peer is faulty or runs an incompatible "
-                "release.");
+    return fail(Reason::MALFORMED, "frame.receipt", "the peer confirmed more bytes than this node has sent",
+                "The peer is faulty or runs an incompatible release.");
   if (bytes == 0) return {};
   unconfirmed_ -= bytes;
   // Earlier pieces may have waited at the peer for enough bytes to follow, so only the newest gives the round trip.

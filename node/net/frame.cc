@@ -42,8 +42,8 @@ Result<void> FrameDecoder::begin_segment() {
   if (frame_bytes == 0 || frame_bytes > payload_bytes_max_) {
     return fail(Reason::MALFORMED, "frame.length",
                 "a frame (one message between nodes) must have 1 to " + std::to_string(payload_bytes_max_) +
-                    " bytes, but this frame's header specifies " + std::to_string(frame_bytes) +
-                    " bytes. The peer is faulty or runs an incompatible release.");
+                    " bytes, but this frame's header specifies " + std::to_string(frame_bytes) + " bytes",
+                "The peer is faulty or runs an incompatible release.");
   }
   bytes_left_ = kind_ == Segment::kReceipt ? 0 : length_;
   return {};

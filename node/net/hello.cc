@@ -55,30 +55,31 @@ Result<PeerHello> read_hello(std::string_view frame, const Digest& chain_id, Tim
   TRY(parse_strict(frame, message));
   if (!message.has_hello())
     return fail(Reason::MALFORMED, "hello",
-                "the peer's first message is not a Hello, which must begin every connection. Check that the peer's "
-                "address is that of a Kimberlite node.");
+                "the peer's first message is not a Hello, which must begin every connection",
+                "Check that the peer's address is that of a Kimberlite node.");
   const v1::Hello& hello = message.hello();
   const auto their_chain = Digest::from_bytes(hello.chain_id());
   if (!their_chain)
     return fail(Reason::FIELD_OUT_OF_RANGE, "hello.chain_id",
-                "the peer's chain id is not 32 bytes long, so it identifies no network. The peer is faulty or runs an "
-                "incompatible release.");
+                "the peer's chain id is not 32 bytes long, so it identifies no network",
+                "The peer is faulty or runs an incompatible release.");
   if (*their_chain != chain_id) {
     return fail(Reason::WRONG_NETWORK, "hello.chain_id",
-                "the peer is on network " + their_chain->hex() + ", but this node is on network " + chain_id.hex() +
-                    ". Check the peer's address, and that both nodes use the same genesis document. " +
+                "the peer is on network " + their_chain->hex() + ", but this node is on network " + chain_id.hex(),
+                "Check the peer's address, and that both nodes use the same genesis document. " +
                     std::string(kGenesisLayoutAdvice));
   }
   if (hello.protocol() != kPeerProtocol) {
     return fail(Reason::WRONG_NETWORK, "hello.protocol",
                 "the peer uses protocol version " + std::to_string(hello.protocol()) + ", but this node uses version " +
-                    std::to_string(kPeerProtocol) + ". Upgrade the node that uses the older version.");
+                    std::to_string(kPeerProtocol),
+                "Upgrade the node that uses the older version.");
   }
   TRY(check_node_release(hello.software(), "hello.software"));
   if (hello.clock_ms() < 0) {
     return fail(Reason::FIELD_OUT_OF_RANGE, "hello.clock_ms",
-                "the peer's clock shows a time before 1970 (" + std::to_string(hello.clock_ms()) +
-                    " ms). Ask the peer's operator to correct its clock.");
+                "the peer's clock shows a time before 1970 (" + std::to_string(hello.clock_ms()) + " ms)",
+                "Ask the peer's operator to correct its clock.");
   }
   return PeerHello{hello.software(), hello.clock_ms() - now.value, hello.final_height(),
                    rules_version_in(hello.software())};

@@ -16,8 +16,8 @@ Result<void> check_peers(const std::vector<PeerAddress>& peers, const PublicKey&
   for (std::size_t i = 0; i < peers.size(); ++i) {
     if (!keys.insert(peers[i].key).second) {
       return fail(Reason::BAD_CONFIGURATION, "peers[" + std::to_string(i) + "].key",
-                  "the peer key " + peers[i].key.hex() +
-                      " is this node's own key, or is listed twice. Each node must have a different key.");
+                  "the peer key " + peers[i].key.hex() + " is this node's own key, or is listed twice",
+                  "Each node must have a different key.");
     }
   }
   return {};

@@ -33,9 +33,8 @@ std::unexpected<Error> openssl_failed(std::string_view step) {
   std::array<char, 256> text{};
   ERR_error_string_n(ERR_get_error(), text.data(), text.size());
   ERR_clear_error();
-  return fail(Reason::BAD_CONFIGURATION, "tls",
-              std::string(step) + " failed: " + text.data() +
-                  ". Check that the system's OpenSSL supports TLS 1.3 and Ed25519.");
+  return fail(Reason::BAD_CONFIGURATION, "tls", std::string(step) + " failed: " + text.data(),
+              "Check that the system's OpenSSL supports TLS 1.3 and Ed25519.");
 }
 
 KeyPointer openssl_key(const SecretKey& node_key) {

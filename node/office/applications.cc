@@ -87,7 +87,7 @@ Result<void> update_and_log(Session& session, std::int64_t id, Activity entry, s
 Result<Application> load_application(Session& session, std::int64_t id) {
   TRY_ASSIGN(auto found, list_applications(session, {.id = id}));
   if (found.empty())
-    return fail(Reason::NOT_FOUND, "id", "you have no application with this id. Reload the list of applications.");
+    return fail(Reason::NOT_FOUND, "id", "you have no application with this id", "Reload the list of applications.");
   return std::move(found.front());
 }
 
@@ -95,18 +95,19 @@ Result<Application> load_open_application(Session& session, Revision seen) {
   TRY_ASSIGN(auto application, load_application(session, seen.id));
   if (application.state == state::kApproved)
     return fail(Reason::WRONG_STATE, "id",
-                "this application has already been approved, as certificate " + application.number +
-                    ". Open that certificate instead.");
+                "this application has already been approved, as certificate " + application.number,
+                "Open that certificate instead.");
   if (application.state != state::kSubmitted && application.state != state::kChangesNeeded)
-    return fail(Reason::WRONG_STATE, "id",
-                "this application has been " + application.state + ". The trader can submit a new application.");
+    return fail(Reason::WRONG_STATE, "id", "this application has been " + application.state,
+                "The trader can submit a new application.");
   if (!session.is_ledger_current)
     return fail(Reason::UNAVAILABLE, "node",
                 "this node may be behind the network, so it cannot tell whether the application has already become a "
-                "certificate. Try again when the node is ready.");
+                "certificate",
+                "Try again when the node is ready.");
   if (application.revision != seen.revision)
-    return fail(Reason::WRONG_STATE, "revision",
-                "this application has changed since you opened it. Reload the page, and check it again.");
+    return fail(Reason::WRONG_STATE, "revision", "this application has changed since you opened it",
+                "Reload the page, and check it again.");
   return application;
 }
 
@@ -123,10 +124,8 @@ Result<Application> load_changeable_application(Session& session, Revision seen)
   TRY_ASSIGN(auto application, load_open_application(session, seen));
   TRY_ASSIGN(const auto being_signed, number_reserved_within(session, application, kSigningTimeMs));
   if (!being_signed) return application;
-  return fail(Reason::WRONG_STATE, "id",
-              "an officer is issuing certificate " + *being_signed +
-                  " for this application. If it has not been issued in " + std::to_string(kSigningTimeMs / 60'000) +
-                  " minutes, try again.");
+  return fail(Reason::WRONG_STATE, "id", "an officer is issuing certificate " + *being_signed + " for this application",
+              "If it has not been issued in " + std::to_string(kSigningTimeMs / 60'000) + " minutes, try again.");
 }
 
 Result<Application> set_application_state(Session& session, std::int64_t id, std::string_view new_state,
@@ -142,13 +141,13 @@ Result<void> check_room_for_application(Session& session) {
   TRY_ASSIGN(const auto own, session.store.number(count_open + " AND trader = ?", {session.user.code}));
   if (own >= kOpenApplicationsPerTraderMax)
     return fail(Reason::RECORD_FULL, "applications",
-                "you can have at most " + std::to_string(kOpenApplicationsPerTraderMax) +
-                    " open applications. Withdraw one, or wait until the office has decided one.");
+                "you can have at most " + std::to_string(kOpenApplicationsPerTraderMax) + " open applications",
+                "Withdraw one, or wait until the office has decided one.");
   TRY_ASSIGN(const auto all, session.store.number(count_open));
   if (all < kOpenApplicationsMax) return {};
   return fail(Reason::RECORD_FULL, "applications",
-              "the office already has the maximum of " + std::to_string(kOpenApplicationsMax) +
-                  " open applications. Try again after it has decided some.");
+              "the office already has the maximum of " + std::to_string(kOpenApplicationsMax) + " open applications",
+              "Try again after it has decided some.");
 }
 
 /// Returns the application that an earlier attempt of this request created or changed, if there is one.
@@ -165,30 +164,32 @@ Result<std::optional<Application>> find_earlier_attempt(Session& session, const 
   TRY_ASSIGN(const auto enclosures, load_enclosures(session.store, application, enclosed));
   if (application.private_digest == content_digest(found->second, content, enclosures, application.private_digest))
     return application;
-  return fail(Reason::WRONG_STATE, "request_id",
-              "you have already submitted this form, with different answers, as application " +
-                  std::to_string(application.id) + ". Open that application to change it, or start a new form.");
+  return fail(
+      Reason::WRONG_STATE, "request_id",
+      "you have already submitted this form, with different answers, as application " + std::to_string(application.id),
+      "Open that application to change it, or start a new form.");
 }
 
 Result<void> check_reservation(Session& session, const Application& application, const std::string& number) {
   if (application.state != state::kSubmitted)
-    return fail(Reason::WRONG_STATE, "id",
-                "the office has asked for changes to this application. Wait until the trader submits it again.");
+    return fail(Reason::WRONG_STATE, "id", "the office has asked for changes to this application",
+                "Wait until the trader submits it again.");
   if (find_certificate(session, number))
-    return fail(Reason::DUPLICATE_NUMBER, "number",
-                "another certificate already has the number " + number + ". Use the next free number.");
+    return fail(Reason::DUPLICATE_NUMBER, "number", "another certificate already has the number " + number,
+                "Use the next free number.");
   if (number == application.number) return {};
   TRY_ASSIGN(const auto held, number_reserved_within(session, application, kNumberHoldMs));
   if (held && *held != number)
     return fail(Reason::WRONG_STATE, "number",
                 "an officer may already have signed this application as " + *held +
-                    ", and one application must not become two certificates. Use that number, or wait 24 hours.");
+                    ", and one application must not become two certificates",
+                "Use that number, or wait 24 hours.");
   TRY_ASSIGN(const auto count,
              session.store.number("SELECT count(*) FROM reservations WHERE application = ?", {application.id}));
   if (count < kReservationsMax) return {};
   return fail(Reason::RECORD_FULL, "number",
-              "at most " + std::to_string(kReservationsMax) +
-                  " numbers can be reserved for one application. Reject it, and ask the trader to apply again.");
+              "at most " + std::to_string(kReservationsMax) + " numbers can be reserved for one application",
+              "Reject it, and ask the trader to apply again.");
 }
 
 /// Restores the revision that the officer signed, which the trader may have changed since.
@@ -268,7 +269,8 @@ Result<void> check_zone_is_stated(const Session& session, const ApplicationConte
   if (ledger::require_open_zone(rules.context(), session.participant, "")) return {};
   return fail(Reason::ZONE_NOT_ALLOWED, "zone",
               ledger::concat({"a certificate for diamonds mined in ", session.participant,
-                              " must currently name their mining zone. Add the zone to the application."}));
+                              " must currently name their mining zone"}),
+              "Add the zone to the application.");
 }
 
 }  // namespace

@@ -21,20 +21,19 @@ Result<void> check_change_by_trader(Session& session, const Company& company) {
   if (!saved) return require_officer(session, "add a company");
   if (saved->name == company.name && saved->address == company.address) return {};
   return fail(Reason::NOT_A_PARTICIPANT, saved->name == company.name ? "address" : "name",
-              "only an officer can change a company's name or address. Reload the page to see the current ones, or ask "
-              "your office to change them.");
+              "only an officer can change a company's name or address",
+              "Reload the page to see the current ones, or ask your office to change them.");
 }
 
 Result<void> check_change_by_officer(Session& session, const Company& company, bool is_new) {
   TRY_ASSIGN(const auto saved, find_company(session.store, company.trader));
   if (saved && is_new)
-    return fail(Reason::EXISTS_ALREADY, "trader",
-                "the pseudonym " + company.trader + " already belongs to a company. Choose another pseudonym.");
+    return fail(Reason::EXISTS_ALREADY, "trader", "the pseudonym " + company.trader + " already belongs to a company",
+                "Choose another pseudonym.");
   TRY_ASSIGN(const auto count, session.store.number("SELECT count(*) FROM companies"));
   if (saved || count < kCompaniesMax) return {};
-  return fail(Reason::RECORD_FULL, "trader",
-              "a node can store at most " + std::to_string(kCompaniesMax) +
-                  " companies. Register this trader with the command line instead.");
+  return fail(Reason::RECORD_FULL, "trader", "a node can store at most " + std::to_string(kCompaniesMax) + " companies",
+              "Register this trader with the command line instead.");
 }
 
 boost::json::object logged_company(const Company& company) {

@@ -14,6 +14,7 @@
 #include "node/office/parties/certificate_names.h"
 #include "node/office/parties/name_changes.h"
 #include "proto/base/text_normalization.h"
+#include "proto/text/error_json.h"
 
 namespace kimberlite::office {
 namespace {
@@ -44,9 +45,8 @@ FillResult fill_company(Session& session, const RequestFields& entry) {
     // A mistyped pseudonym would otherwise pass this name on to the company that later gets it.
     if (!ledger::is_registered_trader(guidance::RulesView(session.ledger, session.now).context(), session.participant,
                                       trader))
-      return fail(Reason::UNKNOWN_TRADER, "trader",
-                  session.participant + " has not registered the trader " + trader +
-                      ". Correct the pseudonym, or enrol the company.");
+      return fail(Reason::UNKNOWN_TRADER, "trader", session.participant + " has not registered the trader " + trader,
+                  "Correct the pseudonym, or enrol the company.");
   }
   Company company = saved.value_or(Company{trader, {}});
   return fill_gaps({company.name, company.address}, stated, [&](const ForeignParty& filled) -> Result<void> {
@@ -67,9 +67,8 @@ FillResult fill_foreign_party(Session& session, const RequestFields& entry) {
   return fill_gaps(saved, stated, [&](const ForeignParty& filled) -> Result<void> {
     TRY_ASSIGN(const bool is_withdrawn, is_foreign_party_withdrawn(session, certificate));
     if (is_withdrawn)
-      return fail(Reason::WRONG_STATE, "name",
-                  "your office has erased or removed this certificate's foreign company. If the name is needed again, "
-                  "enter it on the certificate's page.");
+      return fail(Reason::WRONG_STATE, "name", "your office has erased or removed this certificate's foreign company",
+                  "If the name is needed again, enter it on the certificate's page.");
     return save_name(session, ids.front(), NamedCompany::kForeign, filled, "");
   });
 }
@@ -87,9 +86,7 @@ FillResult fill_each(Session& session, const RequestFields& fields,
     }
     const Error& error = result.error();
     if (error.reason == Reason::STORE_IO || error.reason == Reason::STORE_CORRUPT) return result;
-    results.emplace_back(boost::json::object{
-        {"outcome", "refused"},
-        {"refusal", {{"reason", reason_name(error.reason)}, {"field", error.field}, {"message", error.message}}}});
+    results.emplace_back(boost::json::object{{"outcome", "refused"}, {"refusal", error_to_json(error)}});
   }
   return boost::json::object{{"results", std::move(results)}};
 }

@@ -100,12 +100,12 @@ Result<Company> admit_invitation(Session& session, const Invitation& wanted) {
   if (wanted.is_for_officer()) {
     TRY(require_administrator(session, "invite an officer"));
     if (wanted.exporting || wanted.importing) return Company{};
-    return fail(Reason::MISSING_FIELD, "exporting", "an officer needs a role. Choose exports, imports or both.");
+    return fail(Reason::MISSING_FIELD, "exporting", "an officer needs a role", "Choose exports, imports or both.");
   }
   TRY(require_officer(session, "invite a trader"));
   TRY_ASSIGN(const auto company, find_company(session.store, wanted.trader));
   if (company) return *company;
-  return fail(Reason::NOT_FOUND, "trader", "no company is saved for " + wanted.trader + ". Save the company first.");
+  return fail(Reason::NOT_FOUND, "trader", "no company is saved for " + wanted.trader, "Save the company first.");
 }
 
 Result<Person> store_invitee(Store& store, const Invitation& wanted, const Person& invitee) {
@@ -118,23 +118,21 @@ Result<Person> store_invitee(Store& store, const Invitation& wanted, const Perso
   }
   TRY_ASSIGN(const auto known, find_person(store, invitee.id));
   if (known && !known->is_erased() && known->has_post_of(person)) return *known;
-  return fail(
-      Reason::NOT_FOUND, "person.id",
-      "no person of " + person.holder + " has this id. Reload the list of people, or give a name and an address.");
+  return fail(Reason::NOT_FOUND, "person.id", "no person of " + person.holder + " has this id",
+              "Reload the list of people, or give a name and an address.");
 }
 
 Result<void> check_lost_key(Session& session, const Invitation& wanted) {
   if (wanted.replaces.empty()) return {};
   const auto key = find_key(session, wanted.replaces);
   if (!key || !is_for_invited_post(session, wanted, *key))
-    return fail(
-        Reason::UNKNOWN_KEY, "replaces",
-        "the lost key must be a registered key of " + invited_post(wanted).holder + ". Choose one of its keys.");
+    return fail(Reason::UNKNOWN_KEY, "replaces",
+                "the lost key must be a registered key of " + invited_post(wanted).holder, "Choose one of its keys.");
   // Whoever approves the new key also revokes the lost one, and must not remove a colleague unawares.
   TRY_ASSIGN(const auto owner, person_of_key(session.store, wanted.replaces));
   if (owner == 0 || wanted.person == 0 || owner == wanted.person) return {};
-  return fail(Reason::UNKNOWN_KEY, "replaces",
-              "the lost key belongs to another person. Invite that person, or remove them and send a new invitation.");
+  return fail(Reason::UNKNOWN_KEY, "replaces", "the lost key belongs to another person",
+              "Invite that person, or remove them and send a new invitation.");
 }
 
 Result<void> insert_invitation(Session& session, const Invitation& wanted, const std::string& token) {
@@ -168,12 +166,12 @@ Result<void> log_invitation(Session& session, const Invitation& invitation, cons
 Result<void> require_unused(const Invitation& invitation) {
   if (invitation.state == state::kOpen) return {};
   if (invitation.state == state::kExpired)
-    return fail(Reason::TOO_LATE, "token", "this link has expired. Ask your office for a new link.");
+    return fail(Reason::TOO_LATE, "token", "this link has expired", "Ask your office for a new link.");
   if (invitation.state == state::kCancelled)
-    return fail(Reason::WRONG_STATE, "token", "the office has cancelled this link. Ask your office for a new link.");
+    return fail(Reason::WRONG_STATE, "token", "the office has cancelled this link", "Ask your office for a new link.");
   return fail(Reason::EXISTS_ALREADY, "token",
-              "this link has already been used to create a key, and it works only once. If you did not use it, or have "
-              "lost that key, tell your office at once.");
+              "this link has already been used to create a key, and it works only once",
+              "If you did not use it, or have lost that key, tell your office at once.");
 }
 
 Result<void> check_new_key(Session& session, const Invitation& invitation) {
@@ -184,13 +182,14 @@ Result<void> check_new_key(Session& session, const Invitation& invitation) {
                    .field = {}};
   if (!is_proven(key))
     return fail(Reason::PROOF_INVALID, "proof",
-                "the proof must be the new key's signature of its registration for this holder and network. Open the "
-                "link again, and create a new key.");
+                "the proof must be the new key's signature of its registration for this holder and network",
+                "Open the link again, and create a new key.");
   TRY_ASSIGN(const auto earlier_id,
              session.store.number(select_invitations("public_key = ?"), {invitation.public_key}));
   if (earlier_id == 0 && !find_key(session, invitation.public_key)) return {};
   return fail(Reason::KEY_EXISTS, "public_key",
-              "this key has already been registered or submitted, and a key can be used only once. Create a new key.");
+              "this key has already been registered or submitted, and a key can be used only once",
+              "Create a new key.");
 }
 
 /// Makes the invitation follow its key on the ledger. The activity log gets the approvals from the ledger itself.
@@ -299,13 +298,13 @@ Result<std::optional<Invitation>> newest_invitation_of(Store& store, std::int64_
 Result<void> cancel_invitation(Session& session, std::int64_t id) {
   if (!session.user.administers()) TRY(require_officer(session, "cancel an invitation"));
   TRY_ASSIGN(const auto invitation, session.store.first_row(invitation_of_row, select_invitations("id = ?"), {id}));
-  if (!invitation) return fail(Reason::NOT_FOUND, "cancel", "no invitation has this id. Reload the list.");
+  if (!invitation) return fail(Reason::NOT_FOUND, "cancel", "no invitation has this id", "Reload the list.");
   TRY(invitation->is_for_officer() ? require_administrator(session, "cancel an officer's invitation")
                                    : require_officer(session, "cancel a trader's invitation"));
   if (invitation->state == state::kApproved || invitation->state == state::kNeedsSecondApproval)
-    return fail(
-        Reason::WRONG_STATE, "cancel",
-        "this invitation cannot be cancelled, because its key is already on the ledger. Revoke the key instead.");
+    return fail(Reason::WRONG_STATE, "cancel",
+                "this invitation cannot be cancelled, because its key is already on the ledger",
+                "Revoke the key instead.");
   return mark_cancelled(session, *invitation);
 }
 
@@ -331,9 +330,8 @@ Result<Invitation> open_invitation(Session& session, const std::string& token) {
   TRY_ASSIGN(auto invitation,
              session.store.first_row(invitation_of_row, select_invitations("token_digest = ?"), {token_digest(token)}));
   if (!invitation)
-    return fail(Reason::NOT_FOUND, "token",
-                "this node does not know this link. Check that you copied the whole link, or ask your office for a new "
-                "one.");
+    return fail(Reason::NOT_FOUND, "token", "this node does not know this link",
+                "Check that you copied the whole link, or ask your office for a new one.");
   const bool is_waiting = invitation->state == state::kSubmitted || invitation->state == state::kNeedsSecondApproval;
   if (!is_waiting && (invitation->state == state::kCancelled || invitation->expires <= session.now))
     invitation->name.clear();

@@ -18,7 +18,8 @@ Result<std::int64_t> add_note(Store& store, const Note& note) {
     if (std::cmp_greater_equal(count, kNotesPerSubjectMax))
       return fail(Reason::OVERLOADED, "about",
                   "the certificate, key or draft that this note is about already has the maximum of " +
-                      std::to_string(kNotesPerSubjectMax) + " notes. Remove a note first.");
+                      std::to_string(kNotesPerSubjectMax) + " notes",
+                  "Remove a note first.");
     TRY_ASSIGN(id, store.number("INSERT INTO notes (about, at, public_key, text, picture) VALUES (?, ?, ?, ?, ?) "
                                 "RETURNING id",
                                 {note.about, note.at, note.public_key, note.text, note.picture}));
@@ -41,8 +42,8 @@ Result<Note> remove_note(Store& store, std::int64_t id) {
     return {};
   }));
   if (removed) return *std::move(removed);
-  return fail(Reason::NOT_FOUND, "remove",
-              "the note does not exist. Check the note's id. The note may already have been removed.");
+  return fail(Reason::NOT_FOUND, "remove", "the note does not exist",
+              "Check the note's id. The note may already have been removed.");
 }
 
 }  // namespace kimberlite::office

@@ -19,13 +19,13 @@ Result<void> check_room_for_discrepancy(Session& session) {
   TRY_ASSIGN(const auto own, session.store.number(count_open + " AND trader = ?", {session.user.code}));
   if (own >= kOpenDiscrepanciesPerTraderMax)
     return fail(Reason::RECORD_FULL, "remarks",
-                "you can have at most " + std::to_string(kOpenDiscrepanciesPerTraderMax) +
-                    " open discrepancies. Ask your office to respond to the earlier ones.");
+                "you can have at most " + std::to_string(kOpenDiscrepanciesPerTraderMax) + " open discrepancies",
+                "Ask your office to respond to the earlier ones.");
   TRY_ASSIGN(const auto all, session.store.number(count_open));
   if (all < kOpenDiscrepanciesMax) return {};
   return fail(Reason::RECORD_FULL, "remarks",
-              "the office already has the maximum of " + std::to_string(kOpenDiscrepanciesMax) +
-                  " open discrepancies. Contact your office directly.");
+              "the office already has the maximum of " + std::to_string(kOpenDiscrepanciesMax) + " open discrepancies",
+              "Contact your office directly.");
 }
 
 }  // namespace
@@ -43,15 +43,15 @@ Result<std::vector<Remark>> open_discrepancies(Store& store) {
 Result<void> add_remark(Session& session, const std::string& number, const std::string& kind, const std::string& text) {
   TRY(require_trader(session, "send a remark"));
   if (!is_own_certificate(session, number))
-    return fail(Reason::UNKNOWN_CERTIFICATE, "number", "none of your shipments has this number. Check the number.");
+    return fail(Reason::UNKNOWN_CERTIFICATE, "number", "none of your shipments has this number", "Check the number.");
   TRY_ASSIGN(const auto earlier, list_remarks(session, number));
   const bool is_retry =
       !earlier.empty() && earlier.back().kind == kind && earlier.back().text == text && earlier.back().response.empty();
   if (is_retry) return {};
   if (std::ssize(earlier) >= kRemarksPerCertificateMax)
     return fail(Reason::RECORD_FULL, "remarks",
-                "you can send at most " + std::to_string(kRemarksPerCertificateMax) +
-                    " remarks about one shipment. Contact your office directly.");
+                "you can send at most " + std::to_string(kRemarksPerCertificateMax) + " remarks about one shipment",
+                "Contact your office directly.");
   if (kind == kDiscrepancy) TRY(check_room_for_discrepancy(session));
   TRY(count_daily_use(session, "remarks", kRemarksPerDayMax));
   TRY_ASSIGN(const auto id,
@@ -69,10 +69,10 @@ Result<void> add_remark(Session& session, const std::string& number, const std::
 Result<void> close_remark(Session& session, std::int64_t id, const std::string& response) {
   TRY(require_officer(session, "close a discrepancy"));
   TRY_ASSIGN(const auto remark, session.store.first_row(remark_of_row, select_remarks("id = ?"), {id}));
-  if (!remark) return fail(Reason::NOT_FOUND, "close", "no remark has this id. Reload the page.");
+  if (!remark) return fail(Reason::NOT_FOUND, "close", "no remark has this id", "Reload the page.");
   if (remark->kind != kDiscrepancy || !remark->response.empty())
-    return fail(Reason::WRONG_STATE, "close",
-                "this remark is a comment, or another officer has already closed it. Reload the page.");
+    return fail(Reason::WRONG_STATE, "close", "this remark is a comment, or another officer has already closed it",
+                "Reload the page.");
   TRY(session.store.execute("UPDATE remarks SET response = ? WHERE id = ?", {response, id}));
   TRY(log_activity(session, {.action = "remark.close", .subject = remark->number, .trader = remark->trader}));
   return add_notice(session, Notice::Kind::kDiscrepancyClosed, remark->trader, id, remark->number);

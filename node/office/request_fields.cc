@@ -27,7 +27,7 @@ Result<void> check_proposed_names(const boost::json::object& event) {
     const std::string_view name = entry.key();
     if (std::ranges::count(kProposedFields, name) == 0)
       return fail(Reason::UNKNOWN_FIELD, "event",
-                  ledger::concat({"an application cannot set the field ", quoted_excerpt(name), ". Remove it."}));
+                  ledger::concat({"an application cannot set the field ", quoted_excerpt(name)}), "Remove it.");
   }
   return {};
 }
@@ -49,29 +49,29 @@ Result<void> check_proposed_formats(v1::CertificateIssue issue) {
 Result<std::string> read_proposed_event(boost::json::object event, const std::string& applicant) {
   if (boost::json::serialize(event).size() > kEventBytesMax)
     return fail(Reason::TEXT_TOO_LONG, "event",
-                "the application's goods and sources may take at most " + std::to_string(kEventBytesMax) +
-                    " bytes. Split the shipment into several applications.");
+                "the application's goods and sources may take at most " + std::to_string(kEventBytesMax) + " bytes",
+                "Split the shipment into several applications.");
   if (text_at(event, "action") == "cert.issue") event.erase("action");
   TRY(check_proposed_names(event));
   v1::CertificateIssue issue;
   TRY(message_from_json(event, issue));
   if (!issue.exporter_trader().empty() && issue.exporter_trader() != applicant)
-    return fail(Reason::WRONG_PARTY, "exporter_trader", "you can apply only for your own exports. Remove this field.");
+    return fail(Reason::WRONG_PARTY, "exporter_trader", "you can apply only for your own exports",
+                "Remove this field.");
   issue.set_exporter_trader(applicant);
   TRY(check_proposed_formats(issue));
   if (const std::string& code = issue.importer_trader();
       !code.empty() && !has_pseudonym_form(code) && code != text_at(event, "importer_trader"))
     return fail(Reason::UNKNOWN_TRADER, "importer_trader",
-                "this may be a company's name, which must never go on the ledger. Give the name in \"consignee\", and "
-                "here only a registered pseudonym.");
+                "this may be a company's name, which must never go on the ledger",
+                "Give the name in \"consignee\", and here only a registered pseudonym.");
   if (issue.allocated() && !issue.sources().empty())
-    return fail(
-        Reason::BAD_REQUEST, "allocated",
-        "the office allocates the sources when it approves the application. Remove either the sources or this field.");
+    return fail(Reason::BAD_REQUEST, "allocated", "the office allocates the sources when it approves the application",
+                "Remove either the sources or this field.");
   if (issue.weight_centicarats() <= 0)
-    return fail(Reason::BAD_AMOUNT, "carats", "the weight must be greater than 0. Enter the weight in carats.");
+    return fail(Reason::BAD_AMOUNT, "carats", "the weight must be greater than 0", "Enter the weight in carats.");
   if (issue.value_cents() <= 0)
-    return fail(Reason::BAD_AMOUNT, "usd", "the value must be greater than 0. Enter the value in US dollars.");
+    return fail(Reason::BAD_AMOUNT, "usd", "the value must be greater than 0", "Enter the value in US dollars.");
   return boost::json::serialize(message_to_json(issue));
 }
 
@@ -84,7 +84,7 @@ const boost::json::value* RequestFields::find(std::string_view name) const {
 
 std::unexpected<Error> RequestFields::wrong_format(std::string_view name, std::string_view expected) const {
   return fail(has(name) ? Reason::BAD_REQUEST : Reason::MISSING_FIELD, prefix_ + std::string(name),
-              ledger::concat({"this field must be ", expected, has(name) ? ". Correct it." : ". Fill it in."}));
+              ledger::concat({"this field must be ", expected}), has(name) ? "Correct it." : "Fill it in.");
 }
 
 Result<std::string> RequestFields::string(std::string_view name) const {
@@ -102,7 +102,7 @@ Result<std::string> RequestFields::text(std::string_view name, const TextRule& r
 Result<std::string> RequestFields::required_text(std::string_view name, const TextRule& rule) const {
   TRY_ASSIGN(auto clean, text(name, rule));
   if (clean.empty())
-    return fail(Reason::MISSING_FIELD, prefix_ + std::string(name), "this field must not be empty. Fill it in.");
+    return fail(Reason::MISSING_FIELD, prefix_ + std::string(name), "this field must not be empty", "Fill it in.");
   return clean;
 }
 

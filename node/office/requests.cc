@@ -42,19 +42,19 @@ bool accepts_post(std::string_view resource) {
 Result<void> check_signed_in(const User& user, std::string_view target) {
   if (user.role != User::Role::kAnonymous || resource_of(target) == kEnrolmentResource) return {};
   return fail(Reason::NOT_A_PARTICIPANT, "office",
-              "these records are private to the offices and traders of the participant that runs this node. Sign in "
-              "with such a key, or connect to your own participant's node.");
+              "these records are private to the offices and traders of the participant that runs this node",
+              "Sign in with such a key, or connect to your own participant's node.");
 }
 
 Result<json::object> respond(Session& session, const Request& request, const SendNotice& send_notice) {
   TRY(check_signed_in(session.user, request.target));
   const Route* route = find_route(resource_of(request.target), request.is_post);
   if (route == nullptr)
-    return fail(Reason::NOT_FOUND, "path",
-                "this path does not exist for this method. See /v1/openapi for the paths under /v1/office/.");
+    return fail(Reason::NOT_FOUND, "path", "this path does not exist for this method",
+                "See /v1/openapi for the paths under /v1/office/.");
   if (session.user.role == User::Role::kAdministrator && !route->admits_administrators)
-    return fail(Reason::NOT_A_PARTICIPANT, "key",
-                "an administrator manages people, and cannot use these records. Sign in with an officer's key.");
+    return fail(Reason::NOT_A_PARTICIPANT, "key", "an administrator manages people, and cannot use these records",
+                "Sign in with an officer's key.");
   TRY_ASSIGN(const auto fields, fields_of_request(request));
   json::object response;
   const auto answer = [&]() -> Result<void> {

@@ -27,21 +27,20 @@ Result<void> follow_ledger(Session& session) {
 
 Result<void> require_officer(const Session& session, std::string_view action) {
   if (session.user.is_officer()) return {};
-  return fail(Reason::NOT_A_PARTICIPANT, "key",
-              ledger::concat({"only an officer can ", action, ". Ask your office to do it."}));
+  return fail(Reason::NOT_A_PARTICIPANT, "key", ledger::concat({"only an officer can ", action}),
+              "Ask your office to do it.");
 }
 
 Result<void> require_administrator(const Session& session, std::string_view action) {
   if (session.user.administers()) return {};
-  return fail(
-      Reason::NOT_A_PARTICIPANT, "key",
-      ledger::concat({"only an administrator or the root key can ", action, ". Ask an administrator to do it."}));
+  return fail(Reason::NOT_A_PARTICIPANT, "key", ledger::concat({"only an administrator or the root key can ", action}),
+              "Ask an administrator to do it.");
 }
 
 Result<void> require_trader(const Session& session, std::string_view action) {
   if (session.user.is_trader()) return {};
-  return fail(Reason::NOT_A_PARTICIPANT, "key",
-              ledger::concat({"only a trader can ", action, ". Ask the trader to do it."}));
+  return fail(Reason::NOT_A_PARTICIPANT, "key", ledger::concat({"only a trader can ", action}),
+              "Ask the trader to do it.");
 }
 
 Result<void> count_daily_use(Session& session, std::string_view things, std::int64_t limit) {
@@ -52,8 +51,8 @@ Result<void> count_daily_use(Session& session, std::string_view things, std::int
              store.number("SELECT count(*) FROM daily_uses WHERE things = ? AND user = ?", {things, user}));
   if (used >= limit)
     return fail(Reason::RECORD_FULL, std::string(things),
-                ledger::concat({"you can send at most ", std::to_string(limit), " ", things,
-                                " in 24 hours. Try again tomorrow."}));
+                ledger::concat({"you can send at most ", std::to_string(limit), " ", things, " in 24 hours"}),
+                "Try again tomorrow.");
   return store.execute("INSERT INTO daily_uses VALUES (?, ?, ?)", {things, user, session.now.value});
 }
 

@@ -164,8 +164,8 @@ Error error_for_user(const Error& error, StoreKind kind) {
   const bool is_office = kind == StoreKind::kOffice;
   return {Reason::UNAVAILABLE, is_office ? "office" : "notes",
           std::string("this node cannot read or write ") +
-              (is_office ? "the office's records of companies and applications" : "its notes file") +
-              ". Ask its operator to run `kimberlited doctor`."};
+              (is_office ? "the office's records of companies and applications" : "its notes file"),
+          "Ask its operator to run `kimberlited doctor`."};
 }
 
 }  // namespace kimberlite::office

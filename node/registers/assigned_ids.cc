@@ -54,7 +54,7 @@ void assign_write_off_id(ImportLine& line, const std::string& actor, std::map<Di
   if (event.write_off_day() == 0)
     return reject_line(line,
                        {Reason::BAD_DATES, std::string(kWriteOffDateKey),
-                        "without a date or an id, a later import would write the goods off again. Add the date."});
+                        "without a date or an id, a later import would write the goods off again", "Add the date."});
   const std::string party = actor.substr(0, actor.find('-'));
   const std::string reference = line.reference ? reference_digest(*line.reference) : "";
   v1::StockWriteOff content = event;

@@ -67,9 +67,8 @@ std::vector<ImportLine> read_ndjson(std::string_view text) {
     ImportLine line;
     line.number = line.last = number;
     if (!is_utf8(row)) {
-      line.fault = Error{
-          Reason::NOT_UTF8, "json",
-          "the line is not valid UTF-8. Save the file as UTF-8, or name its encoding, as in --encoding windows-1252."};
+      line.fault = Error{Reason::NOT_UTF8, "json", "the line is not valid UTF-8",
+                         "Save the file as UTF-8, or name its encoding, as in --encoding windows-1252."};
     } else if (auto object = parse_object(row, "json")) {
       line.fields = std::move(*object);
     } else {
@@ -102,13 +101,13 @@ bool has_object_line(std::string_view text) {
 }
 
 /// Returns the error message for a file in which no line is a JSON object. REQUIRES: the text is not blank.
-std::string_view not_ndjson_message(std::string_view text) {
+Explanation not_ndjson_message(std::string_view text) {
   const std::size_t first = text.find_first_not_of(" \t\r\n");
   if (text[first] == '[' || text[first] == '{')
-    return "no line of the file is a complete JSON object. Put each event on its own line, as {...}, without enclosing "
-           "brackets or commas between events.";
-  return "no line of the file is a JSON object. If the file is CSV, give it a name that ends in .csv, or use --format "
-         "csv.";
+    return {"no line of the file is a complete JSON object",
+            "Put each event on its own line, as {...}, without enclosing brackets or commas between events."};
+  return {"no line of the file is a JSON object",
+          "If the file is CSV, give it a name that ends in .csv, or use --format csv."};
 }
 
 void read_events(ImportFile& file, const ParticipantNames& participants, bool of_sheet) {
@@ -163,8 +162,8 @@ ImportFormat format_of(std::string_view file_name, std::string_view bytes) {
 Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& options) {
   if (bytes.size() > kFileBytesMax) {
     return fail(Reason::BAD_REQUEST, "file",
-                "the file is larger than " + std::to_string(kFileBytesMax / (1024 * 1024)) +
-                    " MB. Split it into smaller files.");
+                "the file is larger than " + std::to_string(kFileBytesMax / (1024 * 1024)) + " MB",
+                "Split it into smaller files.");
   }
   ImportFile file{.digest = sha256(bytes)};
   if (options.format == ImportFormat::kSheet) {
@@ -174,7 +173,7 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
     if (count_lines(text) > kRowsMax) return std::unexpected(too_many_rows_error());
     file.lines = read_ndjson(text);
     if (!file.lines.empty() && !has_object_line(text))
-      return fail(Reason::BAD_REQUEST, "file", std::string(not_ndjson_message(text)));
+      return fail(Reason::BAD_REQUEST, "file", not_ndjson_message(text));
     read_events(file, options.participants, false);
   }
   const auto is_data = [](const SkippedRow& row) {
@@ -183,7 +182,7 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
   const bool may_be_empty =
       file.reading && (file.reading->has_blocking_questions() || std::ranges::any_of(file.reading->skipped, is_data));
   if (file.lines.empty() && !may_be_empty)
-    return fail(Reason::BAD_REQUEST, "file", "the file has no rows to import. Check that it is the right file.");
+    return fail(Reason::BAD_REQUEST, "file", "the file has no rows to import", "Check that it is the right file.");
   order_for_allocation(file.lines);
   return file;
 }

@@ -31,13 +31,13 @@ void read_line_metadata(ImportLine& line) {
   line.reason = text_at(line.fields, "reason");
   if (line.fault) return;
   if (line.action.empty()) {
-    line.fault = Error{Reason::BAD_REQUEST, "action",
-                       "the row does not name an event. Add an event name, such as \"cert.ship\"."};
+    line.fault = Error{Reason::BAD_REQUEST, "action", "the row does not name an event",
+                       "Add an event name, such as \"cert.ship\"."};
     return;
   }
   if (!line.expect.empty() && line.expect != "accepted" && line.expect != "refused") {
-    line.fault = Error{Reason::BAD_REQUEST, "expect",
-                       "\"" + line.expect + "\" is not a valid value. Use \"accepted\" or \"refused\"."};
+    line.fault = Error{Reason::BAD_REQUEST, "expect", "\"" + line.expect + "\" is not a valid value",
+                       "Use \"accepted\" or \"refused\"."};
     return;
   }
   if (const std::string time = text_at(line.fields, "t"); !time.empty()) {

@@ -111,8 +111,9 @@ Result<void> check_is_about_diamonds(const Table& table, const SheetReading& rea
     return {};
   return fail(Reason::BAD_REQUEST, "header",
               "this table is neither a register nor statistics of diamonds, because it has no column of certificate "
-              "numbers and none of carats. Check that it is the right file. If it is, give such a column the heading "
-              "\"Certificate number\" or \"Carats\".");
+              "numbers and none of carats",
+              "Check that it is the right file. If it is, give such a column the heading \"Certificate number\" or "
+              "\"Carats\".");
 }
 
 void add_examples(const Table& table, SheetReading& reading) {
@@ -136,8 +137,8 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
   reading.is_download = is_ledger_download(table.names);
   if (reading.is_download && options.event.starts_with("receipt."))
     return fail(Reason::BAD_REQUEST, "event",
-                "this workbook was downloaded from the ledger, and has the declared figures. Import a list of the "
-                "goods that have arrived, with the weights that you found.");
+                "this workbook was downloaded from the ledger, and has the declared figures",
+                "Import a list of the goods that have arrived, with the weights that you found.");
   if (options.event.empty() && !opposite.empty() && !reading.is_download && !has_event_column(table.names)) {
     options.event = opposite;
     TRY_ASSIGN(saved, load_layout(table, options, reading));

@@ -99,9 +99,8 @@ std::unexpected<Error> unknown_table(Database& database, const std::string& tabl
   std::vector<std::string> alike;
   std::ranges::copy_if(*tables, std::back_inserter(alike),
                        [&](const std::string& name) { return name.find(table) != std::string::npos; });
-  return fail(Reason::NOT_FOUND, "table",
-              "there is no table " + quoted_excerpt(table) +
-                  ". Use one of these tables: " + listed(table.empty() || alike.empty() ? *tables : alike) + ".");
+  return fail(Reason::NOT_FOUND, "table", "there is no table " + quoted_excerpt(table),
+              "Use one of these tables: " + listed(table.empty() || alike.empty() ? *tables : alike) + ".");
 }
 
 bool is_number(std::string_view text) {
@@ -129,9 +128,9 @@ std::string_view time_prefix(std::string_view text) {
   return parse_time(whole + "Z") ? text : std::string_view();
 }
 
-std::unexpected<Error> impossible_value(const Condition& condition, const std::string& allowed) {
+std::unexpected<Error> impossible_value(const Condition& condition, const std::string& why, const Remedy& remedy = {}) {
   return fail(Reason::BAD_REQUEST, condition.column,
-              quoted_excerpt(condition.value) + " is not a valid value, because " + allowed);
+              quoted_excerpt(condition.value) + " is not a valid value, because " + why, remedy);
 }
 
 /// Returns true if the condition sets one end of a range of computed times. A few views use such a name for a number.
@@ -153,7 +152,7 @@ Result<void> check_period_condition(const TableColumn& column, const Condition& 
     return {};
   if (column.name != "quarter" && !time_prefix(text).empty()) return {};
   const char* example = column.name == "year" ? "2007" : column.name == "month" ? "2007-01" : "2007Q1";
-  return impossible_value(condition, "it is not a " + column.name + ". Write one like " + example + ".");
+  return impossible_value(condition, "it is not a " + column.name, std::string("Write one like ") + example + ".");
 }
 
 }  // namespace
@@ -193,9 +192,8 @@ Result<const TableColumn*> column_named(const std::vector<TableColumn>& columns,
   if (found != columns.end()) return &*found;
   std::vector<std::string> names;
   for (const TableColumn& column : columns) names.push_back(column.name);
-  return fail(Reason::BAD_REQUEST, "column",
-              "the table " + table + " has no column " + quoted_excerpt(name) +
-                  ". Use one of these columns: " + listed(names) + ".");
+  return fail(Reason::BAD_REQUEST, "column", "the table " + table + " has no column " + quoted_excerpt(name),
+              Remedy("Use one of these columns: " + listed(names) + ".", {}, name));
 }
 
 // A computed column has no declared type, so the SQL checks the type of each cell and compares numbers with numbers and
@@ -211,19 +209,16 @@ Result<Comparison> compare(const TableColumn& column, const Condition& condition
   if (column.value_kind == ValueKind::kTimes || limits_computed_time(column, condition)) {
     const std::string_view begins = time_prefix(condition.value);
     if (begins.empty())
-      return impossible_value(
-          condition,
-          "the column contains dates or times. Write a date like 2007-01-31, or a time like 2007-01-31T12:00:00Z.");
+      return impossible_value(condition, "the column contains dates or times",
+                              "Write a date like 2007-01-31, or a time like 2007-01-31T12:00:00Z.");
     std::string sql = compared + value;
     if (condition.kind == Kind::kTo) sql += " || '~'";
     if (condition.kind == Kind::kEquals) sql = name + " BETWEEN " + value + " AND " + value + " || '~'";
     return Comparison{std::move(sql), std::string(begins)};
   }
   if (column.value_kind == ValueKind::kNumbers && !is_whole_number(condition.value))
-    return impossible_value(
-        condition,
-        column.name +
-            " contains whole numbers. Write amounts in hundredths, such as 1050 for 10.50 carats or US dollars.");
+    return impossible_value(condition, column.name + " contains whole numbers",
+                            "Write amounts in hundredths, such as 1050 for 10.50 carats or US dollars.");
   if (column.enum_type != nullptr && condition.kind == Kind::kEquals) {
     const auto* word = enum_value_named(*column.enum_type, condition.value);
     if (word != nullptr && word->number() != 0) return Comparison{compared + value, value_name(*word)};
@@ -255,11 +250,9 @@ Result<void> explain_empty_result(Database& database, const std::string& table, 
   if (checks_membership) found.bind(0, std::string_view(condition.value));
   TRY_ASSIGN(const auto row, found.step());
   if (row) return {};
-  return impossible_value(
-      condition,
-      checks_membership
-          ? "no participant, observer or applicant has this code. Look up the code in the table participants."
-          : condition.column + " contains numbers");
+  if (!checks_membership) return impossible_value(condition, condition.column + " contains numbers");
+  return impossible_value(condition, "no participant, observer or applicant has this code",
+                          "Look up the code in the table participants.");
 }
 
 }  // namespace kimberlite::tables

@@ -109,8 +109,8 @@ Result<LedgerTables> LedgerTables::open_and_migrate(const std::filesystem::path&
   Result<LedgerTables> found = load(file, chain_id, {});
   if (!found) return found;
   if (found->clock_ == TimeMs{})
-    return fail(Reason::NOT_FOUND, file.string(),
-                "the tables are still empty. The node will build them from its ledger.");
+    return fail(Reason::NOT_FOUND, file.string(), "the tables are still empty",
+                "The node will build them from its ledger.");
   found->database_.cancel_when(std::move(cancel));
   if (!found->outdated_.empty()) return found;
   if (!found->schema_matches_) TRY(found->in_transaction([&] { return found->migrate_schema(); }));
@@ -120,9 +120,8 @@ Result<LedgerTables> LedgerTables::open_and_migrate(const std::filesystem::path&
 
 Result<void> LedgerTables::read_metadata() {
   const auto none =
-      fail(Reason::NOT_FOUND, "tables",
-           "the file has no query tables that match this network and this release. Use a file that this release of "
-           "Kimberlite wrote for this network.");
+      fail(Reason::NOT_FOUND, "tables", "the file has no query tables that match this network and this release",
+           "Use a file that this release of Kimberlite wrote for this network.");
   // Read the schema first, to detect corruption. If the next statement then fails, the cause is that the metadata table
   // `tables` is missing or has other columns.
   TRY(read_schema(database_));
@@ -148,8 +147,8 @@ Result<void> LedgerTables::find_outdated_tables() {
     if (std::ranges::find(found, object) == found.end()) changed.insert(object.name);
   if (values_.is_confidential() &&
       std::ranges::any_of(kValueTables, [&](std::string_view name) { return changed.contains(name); }))
-    return fail(Reason::NOT_FOUND, "tables",
-                "another release wrote the tables of confidential values. The node will build all tables again.");
+    return fail(Reason::NOT_FOUND, "tables", "another release wrote the tables of confidential values",
+                "The node will build all tables again.");
   const auto note = [&](const std::vector<MessageTable>& tables) {
     for (const MessageTable& table : tables)
       if (changed.contains(table.name)) outdated_.insert(table.name);

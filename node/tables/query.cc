@@ -31,8 +31,8 @@ Result<std::string> decoded(std::string_view text) {
     }
     const auto byte = from_hex(text.substr(at + 1, 2));
     if (!byte || byte->size() != 1)
-      return fail(Reason::BAD_REQUEST, "query",
-                  "a % in the query must be followed by two hexadecimal digits. Write a literal % as %25.");
+      return fail(Reason::BAD_REQUEST, "query", "a % in the query must be followed by two hexadecimal digits",
+                  "Write a literal % as %25.");
     plain += *byte;
     at += 2;
   }

@@ -48,8 +48,8 @@ Result<QueryResult> query_result_from_json(std::string_view json) {
   boost::system::error_code error;
   const boost::json::value read = boost::json::parse(json, error);
   const auto wrong = [] {
-    return fail(Reason::BAD_REQUEST, "answer",
-                "the node's response is not a table. Check that the address is that of a Kimberlite node.");
+    return fail(Reason::BAD_REQUEST, "answer", "the node's response is not a table",
+                "Check that the address is that of a Kimberlite node.");
   };
   if (error || !read.is_object()) return wrong();
   const boost::json::value* columns = read.as_object().if_contains("columns");

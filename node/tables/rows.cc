@@ -223,9 +223,8 @@ Result<std::string> after_cursor_condition(SqlBuilder& builder) {
   const boost::json::value after = boost::json::parse(builder.query.after, error);
   if (error || !after.is_array() || after.as_array().size() != builder.cursor_columns.size() ||
       builder.cursor_columns.empty())
-    return fail(Reason::BAD_REQUEST, "after",
-                "the paging cursor is not valid for this query. Use the link `next` from the previous response, "
-                "without changing it, to get the next page.");
+    return fail(Reason::BAD_REQUEST, "after", "the paging cursor is not valid for this query",
+                "Use the link `next` from the previous response, without changing it, to get the next page.");
   const std::string sign = builder.query.order.starts_with('-') ? " < " : " > ";
   std::string text;
   for (std::size_t at = builder.cursor_columns.size(); at-- > 0;) {
@@ -269,7 +268,8 @@ Result<void> check_office(Database& database, const Query& query, const std::str
   if (found) return {};
   return fail(Reason::BAD_REQUEST, "office",
               absl::StrCat(quoted_excerpt(office), " is not an office with a valid key", code.empty() ? "" : " of ",
-                           code, ", or you may not read the keys of offices. Look up the office in the table keys."));
+                           code, ", or you may not read the keys of offices"),
+              "Look up the office in the table keys.");
 }
 
 /// Returns true for the condition that limits `parcels` to a participant's exports and imports.
@@ -341,7 +341,8 @@ Result<void> check_empty_result(Database& database, const Query& query, const st
     if (is_trade_argument(query, condition)) continue;
     if (selects_concerned(query, condition)) {
       if (is_party_code(condition.value)) continue;
-      return fail(Reason::BAD_REQUEST, "party", "must be a participant's code in capital letters, such as BW.");
+      return fail(Reason::BAD_REQUEST, "party", "must be a participant's code in capital letters, such as BW",
+                  Remedy::none());
     }
     if (selects_office(query, condition)) {
       TRY(check_office(database, query, condition.value));
@@ -397,7 +398,7 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
   // Stepping this statement starts a read transaction, so all later reads see the same snapshot.
   TRY_ASSIGN(auto as_of, database.prepare("SELECT height, clock FROM main.tables"));
   TRY_ASSIGN(const auto made, as_of.step());
-  if (!made) return fail(Reason::STORE_IO, "tables", "the tables are still being built. Try again in a minute.");
+  if (!made) return fail(Reason::STORE_IO, "tables", "the tables are still being built", "Try again in a minute.");
   const auto* list = std::ranges::find(kVirtualTables, query.table, &VirtualTable::name);
   const bool is_virtual = list != std::end(kVirtualTables) || query.table == kSearch || query.table == kLookup;
   const auto rows = [&](Result<Statement> statement, std::vector<std::size_t> cursor_columns = {}) -> Result<Rows> {
@@ -421,9 +422,8 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
     if (query.conditions.size() != 1 || query.conditions[0].column != "number" ||
         query.conditions[0].kind != Condition::Kind::kEquals || !query.order.empty())
       return fail(Reason::BAD_REQUEST, "number",
-                  "the table " + query.table +
-                      " requires exactly one condition and cannot be sorted. Remove any sorting and any other "
-                      "conditions. Set number to a certificate number.");
+                  "the table " + query.table + " requires exactly one condition and cannot be sorted",
+                  "Remove any sorting and any other conditions. Set number to a certificate number.");
     const std::string value = query.conditions[0].value;
     return rows(list->rows(database, value));
   }

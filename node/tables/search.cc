@@ -246,8 +246,9 @@ const std::string* search_text(const Query& query) {
 Result<Statement> search_rows(Database& database, const Query& query, const NameMatches& names) {
   if (query.conditions.size() != 1 || search_text(query) == nullptr || !query.order.empty())
     return fail(Reason::BAD_REQUEST, std::string(kTextCondition),
-                "the table search requires exactly one condition and cannot be sorted. Set text to the text to search "
-                "for. To filter or sort the results, use the condition text with the table parcels.");
+                "the table search requires exactly one condition and cannot be sorted",
+                "Set text to the text to search for. To filter or sort the results, use the condition text with the "
+                "table parcels.");
   CertificateSearch search(database, *search_text(query), kSearchResultsMax);
   TRY(search.run(names));
   return search.rows();

@@ -97,8 +97,8 @@ void sql_same_area(sqlite3_context* context, int /*count*/, sqlite3_value** argu
 Error error_of(sqlite3* database, std::string_view where) {
   const int code = sqlite3_errcode(database) & 0xff;
   if (code == SQLITE_INTERRUPT)
-    return {Reason::OVERLOADED, std::string(where),
-            "the query took too long. Narrow it, for example to one participant."};
+    return {Reason::OVERLOADED, std::string(where), "the query took too long",
+            "Narrow it, for example to one participant."};
   // SQLITE_ERROR means that the statement failed, for example by an integer overflow, and that the file is intact.
   if (code == SQLITE_ERROR) return {Reason::BAD_REQUEST, std::string(where), sqlite3_errmsg(database)};
   const bool corrupt = code == SQLITE_CORRUPT || code == SQLITE_NOTADB;
@@ -281,8 +281,8 @@ Result<Database> Database::open(const std::filesystem::path& file, Mode mode) {
   TRY(version ? version->step() : std::unexpected(version.error()));
   // A starting node creates the file before it creates the tables.
   if (mode == Mode::kRead && version->number(0) == 0)
-    return fail(Reason::STORE_IO, file.string(),
-                "the file has no tables yet. Try again after the node has built them.");
+    return fail(Reason::STORE_IO, file.string(), "the file has no tables yet",
+                "Try again after the node has built them.");
   return database;
 }
 

@@ -3,22 +3,33 @@
 
 #include <expected>
 #include <string>
+#include <string_view>
 #include <utility>
 
+#include "proto/base/explanation.h"
 #include "proto/base/reason.h"
 
 namespace kimberlite {
 
 /// Describes why an operation failed or an input was rejected. Thread-safe: a plain value.
 struct Error {
-  Reason reason{};
-  std::string field;  ///< path of the invalid field, file or proof step; may be empty
-  /// What was expected and what was found. If reason_remedy() does not fit this error, the message continues with its
-  /// own fix and ends with a full stop or a question mark. That way the fix also reaches clients over gRPC and HTTP.
-  std::string message;
+  // As in Explanation, no member is defined inline.
+  Error();
+  Error(Reason code, std::string_view path, Explanation explanation);
+  Error(Reason code, std::string_view path, std::string_view cause, Remedy remedy);
+  Error(const Error&);
+  Error(Error&&) noexcept;
+  Error& operator=(const Error&);
+  Error& operator=(Error&&) noexcept;
+  ~Error();
 
-  /// Formats the error for display, as "REASON field: message. Remedy." Omits the remedy if the message has its own
-  /// fix.
+  Reason reason{};
+  int system_code{};  ///< the errno of an error from io_failure(), otherwise 0
+  std::string field;  ///< path of the invalid field, file or proof step; may be empty
+  Explanation message;
+
+  /// Formats the error for display, as "REASON field: cause. Remedy." Uses the reason's general remedy unless the
+  /// message has its own.
   [[nodiscard]] std::string to_string() const;
   /// Like to_string(), but never adds the general remedy. Use it for readers such as auditors, who did not send the
   /// data.
@@ -29,9 +40,8 @@ template <typename T>
 using Result = std::expected<T, Error>;
 
 /// Shorthand for returning an Error from a function that returns Result.
-inline std::unexpected<Error> fail(Reason reason, std::string field, std::string message) {
-  return std::unexpected(Error{reason, std::move(field), std::move(message)});
-}
+[[gnu::cold]] std::unexpected<Error> fail(Reason reason, std::string_view field, Explanation message);
+[[gnu::cold]] std::unexpected<Error> fail(Reason reason, std::string_view field, std::string_view cause, Remedy remedy);
 
 }  // namespace kimberlite
 

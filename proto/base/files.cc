@@ -25,8 +25,8 @@ constexpr std::string_view kHiddenNamePrefix = ".kimberlite-unfinished-";
 constexpr int kUnfinishedFilesMax = 1000;
 
 std::unexpected<Error> refuse_to_overwrite(const std::filesystem::path& path) {
-  return fail(Reason::BAD_REQUEST, path.string(),
-              "the file already exists and will not be overwritten. Move it or choose another file name.");
+  return fail(Reason::BAD_REQUEST, path.string(), "the file already exists and will not be overwritten",
+              "Move it or choose another file name.");
 }
 
 std::filesystem::path containing_folder(const std::filesystem::path& path) {
@@ -93,12 +93,13 @@ Result<void> write_and_publish(const std::filesystem::path& path, std::string_vi
 }  // namespace
 
 std::unexpected<Error> io_failure(const std::filesystem::path& path, std::string_view what, int error) {
-  return fail(Reason::STORE_IO, path.string(), std::string(what) + ": " + std::strerror(error));
+  Error failure(Reason::STORE_IO, path.string(), std::string(what) + ": " + std::strerror(error));
+  failure.system_code = error;
+  return std::unexpected(std::move(failure));
 }
 
 bool is_out_of_space(const Error& error) {
-  return std::ranges::any_of(std::array{ENOSPC, EDQUOT, EFBIG},
-                             [&](int code) { return error.message.ends_with(std::strerror(code)); });
+  return error.system_code == ENOSPC || error.system_code == EDQUOT || error.system_code == EFBIG;
 }
 
 Result<void> write_to_descriptor(int descriptor, const std::filesystem::path& path, std::string_view bytes) {
@@ -114,14 +115,14 @@ Result<void> write_to_descriptor(int descriptor, const std::filesystem::path& pa
 Result<void> check_file(const std::filesystem::path& path, std::size_t bytes_max) {
   std::error_code status;
   if (!std::filesystem::exists(path, status))
-    return fail(Reason::NOT_FOUND, path.string(), "the file does not exist. Check the path.");
+    return fail(Reason::NOT_FOUND, path.string(), "the file does not exist", "Check the path.");
   if (!std::filesystem::is_regular_file(path, status))
-    return fail(Reason::BAD_REQUEST, path.string(),
-                "this is not a regular file. Give the path of a file, not of a folder, pipe or device.");
+    return fail(Reason::BAD_REQUEST, path.string(), "this is not a regular file",
+                "Give the path of a file, not of a folder, pipe or device.");
   if (std::filesystem::file_size(path, status) > bytes_max)
     return fail(Reason::BAD_REQUEST, path.string(),
-                "the file is larger than the limit of " + std::to_string(bytes_max) +
-                    " bytes. Check that it is the right file.");
+                "the file is larger than the limit of " + std::to_string(bytes_max) + " bytes",
+                "Check that it is the right file.");
   return {};
 }
 
@@ -197,9 +198,8 @@ Result<UnfinishedFile> UnfinishedFile::create(const std::filesystem::path& path,
     if (lock_created_file(hidden, descriptor)) return UnfinishedFile(path, std::move(hidden), descriptor);
     ::close(descriptor);
   }
-  return fail(Reason::STORE_IO, path.string(),
-              "the folder has too many unfinished files. Delete the files named " + std::string(kHiddenNamePrefix) +
-                  "* in it.");
+  return fail(Reason::STORE_IO, path.string(), "the folder has too many unfinished files",
+              "Delete the files named " + std::string(kHiddenNamePrefix) + "* in it.");
 }
 
 bool UnfinishedFile::has_hidden_name(const std::filesystem::path& path) {

@@ -57,6 +57,10 @@ bool is_one_serial(std::string_view rest) {
          rest.size() - rest.rfind(' ') == kThousandsDigits + 1;
 }
 
+Remedy suggest_number(const std::string& number) {
+  return number.empty() ? "" : "Did you mean " + number + "?";
+}
+
 }  // namespace
 
 bool is_participant_code(std::string_view text) {
@@ -124,24 +128,21 @@ TypedNumber parse_typed_id(std::string_view text) {
   return parse_typed_number(text);
 }
 
-std::string invalid_number_message(std::string_view text) {
+Explanation invalid_number_message(std::string_view text) {
   if (is_technical_number(text))
-    return quoted_excerpt(text) +
-           " is the number of a technical certificate. Give the number of the returned goods' own certificate, which "
-           "`kimberlite show " +
-           std::string(text) + "` prints.";
+    return {quoted_excerpt(text) + " is the number of a technical certificate",
+            "Give the number of the returned goods' own certificate, which `kimberlite show " + std::string(text) +
+                "` prints."};
   if (is_recorded_id(text))
-    return quoted_excerpt(text) + " is the id of a recorded certificate. Give the number as it is printed, " +
-           std::string(printed_number_of(text)) + ".";
-  const std::string suggestion = parse_typed_number(text).suggestion;
-  return quoted_excerpt(text) + " is not a certificate number such as BW-0002601" +
-         (suggestion.empty() ? "" : ": did you mean " + suggestion + "?");
+    return {quoted_excerpt(text) + " is the id of a recorded certificate",
+            "Give the number as it is printed, " + std::string(printed_number_of(text)) + "."};
+  return {quoted_excerpt(text) + " is not a certificate number such as BW-0002601",
+          suggest_number(parse_typed_number(text).suggestion)};
 }
 
-std::string unknown_number_message(std::string_view number) {
-  const std::string suggestion = parse_typed_id(number).suggestion;
-  return "no certificate " + std::string(number) + " is on the ledger" +
-         (suggestion.empty() ? "" : ": did you mean " + suggestion + "?");
+Explanation unknown_number_message(std::string_view number) {
+  return {"no certificate " + std::string(number) + " is on the ledger",
+          suggest_number(parse_typed_id(number).suggestion)};
 }
 
 bool is_technical_number(std::string_view text) {

@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "proto/base/explanation.h"
+
 namespace kimberlite {
 
 /// The longest code of an office or trader, and the longest id of a record.
@@ -54,9 +56,9 @@ TypedNumber parse_typed_number(std::string_view text);
 /// "AO 0000123 IN2". A separator must precede the importer's code.
 TypedNumber parse_typed_id(std::string_view text);
 /// Returns the error message for text that is not a certificate number, with a suggestion if there is one.
-std::string invalid_number_message(std::string_view text);
+Explanation invalid_number_message(std::string_view text);
 /// Returns the error message for a certificate that is not on the ledger, with a suggestion if there is one.
-std::string unknown_number_message(std::string_view number);
+Explanation unknown_number_message(std::string_view number);
 
 /// Quotes untrusted text for an error message. Escapes control characters and truncates after 40 bytes.
 std::string quoted_excerpt(std::string_view text);

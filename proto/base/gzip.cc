@@ -73,8 +73,8 @@ Result<std::string> gunzip(std::string_view bytes, std::size_t bytes_max) {
   inflateEnd(&stream);
   if (opened.size() > bytes_max)
     return fail(Reason::MALFORMED, "gzip",
-                "the decompressed data is larger than the limit of " + std::to_string(bytes_max) +
-                    " bytes. Check that the address is correct, or use another node or mirror.");
+                "the decompressed data is larger than the limit of " + std::to_string(bytes_max) + " bytes",
+                "Check that the address is correct, or use another node or mirror.");
   if (state != Z_STREAM_END) return fail(Reason::MALFORMED, "gzip", "the compressed data is damaged or truncated");
   return opened;
 }

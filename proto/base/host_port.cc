@@ -33,10 +33,8 @@ std::string HostPort::to_string() const {
 
 Result<HostPort> parse_host_port(std::string_view text, std::string_view field) {
   const auto refuse = [&](std::string_view why) {
-    return fail(
-        Reason::BAD_CONFIGURATION, std::string(field),
-        quoted_excerpt(text).append(" ").append(why).append(
-            ". Write the address as HOST:PORT, such as node.example:7000, 192.0.2.1:7000 or [2001:db8::1]:7000."));
+    return fail(Reason::BAD_CONFIGURATION, std::string(field), quoted_excerpt(text).append(" ").append(why),
+                "Write the address as HOST:PORT, such as node.example:7000, 192.0.2.1:7000 or [2001:db8::1]:7000.");
   };
   std::string_view typed = text.substr(std::min(text.find_first_not_of(kBlanks), text.size()));
   typed = typed.substr(0, typed.find_last_not_of(kBlanks) + 1);

@@ -48,9 +48,10 @@ Result<void> check_node_release(std::string_view software, std::string_view fiel
     const auto [first, second, third] = *release;
     runs = "runs release " + std::to_string(first) + '.' + std::to_string(second) + '.' + std::to_string(third);
   }
-  return fail(Reason::RELEASE_TOO_OLD, std::string(field),
-              "that node " + runs + ", but this program needs release " + std::string(oldest_supported_release()) +
-                  " or later. Ask that node's operator to upgrade it (manual/operations/upgrade.md).");
+  return fail(
+      Reason::RELEASE_TOO_OLD, std::string(field),
+      "that node " + runs + ", but this program needs release " + std::string(oldest_supported_release()) + " or later",
+      "Ask that node's operator to upgrade it (manual/operations/upgrade.md).");
 }
 
 // Only the two programs link the generated definition, so that a new commit does not relink every test.

@@ -21,9 +21,8 @@ Result<v1::ValueExport> parse_value_export(std::string_view bytes, const std::st
       content.format() == kValueExportFormat && std::ranges::all_of(content.seeds(), is_whole))
     return content;
   TRY(check_file_kind(bytes, FileKind::kValueExport, file));
-  return fail(Reason::MALFORMED, file,
-              "the file is damaged, or `kimberlite values export` did not write it. Get a new copy, and transfer it as "
-              "a binary file.");
+  return fail(Reason::MALFORMED, file, "the file is damaged, or `kimberlite values export` did not write it",
+              "Get a new copy, and transfer it as a binary file.");
 }
 
 Result<void> Keyring::add_folder(const std::filesystem::path& folder) {
@@ -34,13 +33,13 @@ Result<void> Keyring::add_folder(const std::filesystem::path& folder) {
     if (extension == kViewingKeyExtension || extension == kValueExportExtension) files.push_back(entry->path());
     if (files.size() > kKeyringFilesMax)
       return fail(Reason::BAD_CONFIGURATION, folder.string(),
-                  "the folder may have at most " + std::to_string(kKeyringFilesMax) +
-                      " key files and exports. Export the values again into fewer files.");
+                  "the folder may have at most " + std::to_string(kKeyringFilesMax) + " key files and exports",
+                  "Export the values again into fewer files.");
   }
   if (error && error != std::errc::no_such_file_or_directory)
-    return fail(
-        Reason::BAD_CONFIGURATION, folder.string(),
-        "the folder of viewing keys cannot be read (" + error.message() + "). Check its owner and permissions.");
+    return fail(Reason::BAD_CONFIGURATION, folder.string(),
+                "the folder of viewing keys cannot be read (" + error.message() + ")",
+                "Check its owner and permissions.");
   std::ranges::sort(files);
   Result<void> first_failure;
   for (const std::filesystem::path& file : files)
@@ -56,8 +55,8 @@ Result<void> Keyring::add_file(const std::filesystem::path& file) {
   const auto content = error || size > bytes_max ? std::nullopt : read_key_text(file, size);
   if (!content)
     return fail(Reason::BAD_CONFIGURATION, file.string(),
-                "the file cannot be read, or has more than " + std::to_string(bytes_max) +
-                    " bytes. Check its owner and permissions, or move it out of the folder.");
+                "the file cannot be read, or has more than " + std::to_string(bytes_max) + " bytes",
+                "Check its owner and permissions, or move it out of the folder.");
   if (!is_key) {
     TRY_ASSIGN(const v1::ValueExport exported, parse_value_export(content->text.view(), file.string()));
     for (const v1::ValueSeed& entry : exported.seeds()) add_seed(entry.commitment(), entry.seed());
@@ -67,7 +66,8 @@ Result<void> Keyring::add_file(const std::filesystem::path& file) {
   if (!key)
     return fail(Reason::MALFORMED, file.string(),
                 "a viewing key file must have one line that begins with \"" + std::string(kViewingKeyLinePrefix) +
-                    "\" and ends with the key. Restore the file from a backup, or move it out of the folder.");
+                    "\" and ends with the key",
+                "Restore the file from a backup, or move it out of the folder.");
   add_key(*key);
   return {};
 }

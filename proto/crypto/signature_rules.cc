@@ -108,8 +108,8 @@ Result<void> check_signature_library(VerifySignature verify) {
     if (verify(key_in(example), example.message, signature_in(example)) == example.valid) continue;
     return fail(Reason::BAD_CONFIGURATION, std::string("libsodium ") + sodium_version_string(),
                 wrong_verdict_on(example) +
-                    ", so this program would disagree with the network about which signatures are valid. Install "
-                    "libsodium 1.0.18, which this release was tested with.");
+                    ", so this program would disagree with the network about which signatures are valid",
+                "Install libsodium 1.0.18, which this release was tested with.");
   }
   return {};
 }
@@ -125,7 +125,8 @@ Result<void> check_fast_verification() {
     if (signer && !example.valid_key)
       return fail(Reason::BAD_CONFIGURATION, kField,
                   "this program failed its self-test, because its signature check accepts an invalid key (" +
-                      std::string(example.name) + "). Do not use this build, and report the error to the developers.");
+                      std::string(example.name) + ")",
+                  "Do not use this build, and report the error to the developers.");
     if ((signer && signer->accepts(example.message, signature_in(example))) != example.valid)
       return fail(Reason::BAD_CONFIGURATION, kField, wrong_verdict_on(example));
   }

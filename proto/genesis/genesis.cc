@@ -29,15 +29,13 @@ void fill_defaults(v1::Genesis& genesis) {
 }
 
 Error error_of(const std::vector<internal::GenesisFault>& faults) {
-  Error error{Reason::BAD_CONFIGURATION, faults.front().path,
-              faults.size() == 1 ? "the genesis document has 1 error:"
-                                 : "the genesis document has " + std::to_string(faults.size()) + " errors:"};
+  std::string list = faults.size() == 1 ? "the genesis document has 1 error:"
+                                        : "the genesis document has " + std::to_string(faults.size()) + " errors:";
   const std::size_t shown = std::min(faults.size(), internal::kGenesisFaultsMax);
   for (std::size_t index = 0; index < shown; ++index)
-    error.message.append("\n").append(faults[index].path).append(": ").append(faults[index].what);
-  if (shown < faults.size())
-    error.message.append("\nand ").append(std::to_string(faults.size() - shown)).append(" more");
-  return error;
+    list.append("\n").append(faults[index].path).append(": ").append(faults[index].what);
+  if (shown < faults.size()) list.append("\nand ").append(std::to_string(faults.size() - shown)).append(" more");
+  return {Reason::BAD_CONFIGURATION, faults.front().path, list};
 }
 
 ValidatorSet validators_of(const v1::Genesis& genesis) {
@@ -55,7 +53,8 @@ Result<GenesisDocument> parse_genesis(std::string_view json) {
   if (json.size() > kGenesisBytesMax) {
     return fail(Reason::MALFORMED, "",
                 "the genesis document has " + std::to_string(json.size()) + " bytes, but at most " +
-                    std::to_string(kGenesisBytesMax) + " are allowed. Check that you gave the right file.");
+                    std::to_string(kGenesisBytesMax) + " are allowed",
+                "Check that you gave the right file.");
   }
   auto genesis = std::make_shared<v1::Genesis>();
   const auto status = google::protobuf::util::JsonStringToMessage({json.data(), json.size()}, genesis.get());

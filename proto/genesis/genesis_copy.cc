@@ -62,14 +62,15 @@ std::string genesis_layout_warning(const GenesisDocument& document) {
          std::string(kReplaceGenesisAdvice);
 }
 
-std::string explain_layout_mismatch(const GenesisDocument& document, std::string_view chain_id_hex) {
+Explanation explain_layout_mismatch(const GenesisDocument& document, std::string_view chain_id_hex) {
   const auto other = genesis_in_layout_of(document, chain_id_hex);
-  if (!other || other->chain_id == document.chain_id) return "";
-  return "the genesis document differs from the network's only in its line ends, which e-mail and Windows programs "
-         "often change. Your copy (" +
-         describe_genesis_layout(document.bytes) + ") has the chain id " + document.chain_id.hex() +
-         ", but the network's (" + describe_genesis_layout(other->bytes) + ") has " + other->chain_id.hex() +
-         ". To fix this, " + std::string(kReplaceGenesisAdvice);
+  if (!other || other->chain_id == document.chain_id) return {};
+  return {
+      "the genesis document differs from the network's only in its line ends, which e-mail and Windows programs "
+      "often change",
+      "Your copy (" + describe_genesis_layout(document.bytes) + ") has the chain id " + document.chain_id.hex() +
+          ", but the network's (" + describe_genesis_layout(other->bytes) + ") has " + other->chain_id.hex() +
+          ". To fix this, " + std::string(kReplaceGenesisAdvice)};
 }
 
 }  // namespace kimberlite

@@ -28,8 +28,8 @@ std::optional<GenesisDocument> genesis_in_layout_of(const GenesisDocument& docum
 /// the difference, both fingerprints and the fix. The text begins in lower case.
 std::string genesis_layout_warning(const GenesisDocument& document);
 
-/// Returns "" unless the chain id is that of the same document in another layout. Then returns sentences with the
-/// difference, both fingerprints and the fix. The text begins in lower case.
-std::string explain_layout_mismatch(const GenesisDocument& document, std::string_view chain_id_hex);
+/// Explains the difference, both fingerprints and the fix, if the chain id is that of the same document in another
+/// layout. Otherwise the result is empty.
+Explanation explain_layout_mismatch(const GenesisDocument& document, std::string_view chain_id_hex);
 
 }  // namespace kimberlite

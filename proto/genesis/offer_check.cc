@@ -84,9 +84,8 @@ std::string offer_field_name(const v1::Genesis& offer, std::string_view path) {
 
 Result<std::string> canonical_node_address(std::string_view address, const std::string& field) {
   const auto unusable = [&](std::string_view why) {
-    return fail(Reason::BAD_CONFIGURATION, field,
-                quoted_excerpt(address).append(" ").append(why).append(
-                    ". Give the address at which the other nodes reach this node, such as node.example:7100."));
+    return fail(Reason::BAD_CONFIGURATION, field, quoted_excerpt(address).append(" ").append(why),
+                "Give the address at which the other nodes reach this node, such as node.example:7100.");
   };
   TRY_ASSIGN(const HostPort parsed, parse_host_port(address, field));
   if (!is_host_port(address))
@@ -102,7 +101,7 @@ Result<void> check_offer(v1::Genesis offer, std::uint32_t rules, const std::stri
   std::vector<std::string> errors;
   if (!own.node_address().empty()) {
     if (const auto address = canonical_node_address(own.node_address(), file); !address) {
-      errors.push_back("address: " + address.error().message);
+      errors.push_back("address: " + address.error().message.text());
       own.clear_node_address();  // Report it only once.
     }
   }
@@ -115,7 +114,7 @@ Result<void> check_offer(v1::Genesis offer, std::uint32_t rules, const std::stri
   for (const std::string& error : errors | std::views::take(internal::kGenesisFaultsMax))
     message.append("\n").append(error);
   return fail(Reason::BAD_CONFIGURATION, file,
-              message + "\nThe participant must run `kimberlite offer` again with corrected values.");
+              message + "\nThe participant must run `kimberlite offer` again with corrected values", Remedy::none());
 }
 
 }  // namespace kimberlite

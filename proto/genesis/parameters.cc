@@ -59,18 +59,18 @@ std::uint32_t parameter_since(std::string_view name) {
 Result<void> set_parameter(v1::Parameters& parameters, std::string_view name, std::int64_t value) {
   const auto range = std::ranges::find(kRanges, name, &ParameterRange::name);
   if (range == kRanges.end() && parameter_since(name) != 0)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "parameter",
-                "this parameter is fixed when a network is founded. To change it, found a new network.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "parameter", "this parameter is fixed when a network is founded",
+                "To change it, found a new network.");
   if (range == kRanges.end()) {
     std::vector<std::string> names;
     for (const ParameterRange& known : kRanges) names.emplace_back(known.name);
-    return fail(Reason::FIELD_OUT_OF_RANGE, "parameter",
-                "there is no such parameter. Use one of: " + absl::StrJoin(names, ", ") + ".");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "parameter", "there is no such parameter",
+                "Use one of: " + absl::StrJoin(names, ", ") + ".");
   }
   if (value < range->minimum || value > range->maximum)
     return fail(Reason::FIELD_OUT_OF_RANGE, "value",
-                "the value must be from " + std::to_string(range->minimum) + " to " + std::to_string(range->maximum) +
-                    ". Choose a value in that range.");
+                "the value must be from " + std::to_string(range->minimum) + " to " + std::to_string(range->maximum),
+                "Choose a value in that range.");
   const FieldDescriptor& field = field_of(name);
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_BOOL)
     parameters.GetReflection()->SetBool(&parameters, &field, value != 0);

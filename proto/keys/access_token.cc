@@ -41,9 +41,10 @@ Result<AccessToken> open_access_token(std::string_view text, const Digest& chain
   TRY_ASSIGN(const auto signed_token, parse_with_forms<v1::SignedReadPass>(*bytes));
   TRY_ASSIGN(const auto token, parse_with_forms<v1::ReadPass>(signed_token.payload()));
   if (token.chain_id() != chain_id.view())
-    return fail(Reason::WRONG_NETWORK, "pass",
-                "the access token is for network " + to_hex(token.chain_id()) + ", but this is network " +
-                    chain_id.hex() + ". Use this network's genesis document. " + std::string(kGenesisLayoutAdvice));
+    return fail(
+        Reason::WRONG_NETWORK, "pass",
+        "the access token is for network " + to_hex(token.chain_id()) + ", but this is network " + chain_id.hex(),
+        "Use this network's genesis document. " + std::string(kGenesisLayoutAdvice));
   const PublicKey key = PublicKey::from_bytes(signed_token.public_key()).value_or(PublicKey{});
   const Signature signature = Signature::from_bytes(signed_token.signature()).value_or(Signature{});
   if (!verify_tagged(key, kAccessTokenTag, signed_token.payload(), signature))

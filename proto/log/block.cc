@@ -30,16 +30,17 @@ Result<void> check_record(const v1::BlockRecord& record) {
   constexpr std::uint64_t kMax = std::numeric_limits<std::uint64_t>::max();
   if (record.count() >= kMax - record.first_index())
     return fail(Reason::FIELD_OUT_OF_RANGE, "block.count",
-                "the block's entry count is too large: first_index + count + 1 must fit in 64 bits. Do not trust this "
-                "block. Get a new copy from another node.");
+                "the block's entry count is too large: first_index + count + 1 must fit in 64 bits",
+                "Do not trust this block. Get a new copy from another node.");
   if (!record.next_validators().empty() && digest_or_zero(record.next_validators()).is_zero())
     return fail(Reason::FIELD_OUT_OF_RANGE, "block.next_validators",
-                "the block's hash of the next validators is all zeros, which is invalid. A block that does not change "
-                "the validators must omit this field. Get a new copy of the block from another node.");
+                "the block's hash of the next validators is all zeros, which is invalid",
+                "A block that does not change the validators must omit this field. Get a new copy of the block from "
+                "another node.");
   if (record.rescue() && record.next_validators().empty())
     return fail(Reason::MISSING_FIELD, "block.next_validators",
-                "a disaster recovery block must name the validators of the next epoch, but this block does not. Do not "
-                "trust this block. Get a new copy from its source or from another node.");
+                "a disaster recovery block must name the validators of the next epoch, but this block does not",
+                "Do not trust this block. Get a new copy from its source or from another node.");
   return {};
 }
 

@@ -69,7 +69,7 @@ bool has_converted_line_ends(std::string_view bytes) {
 
 }  // namespace
 
-std::string describe_text_damage(std::string_view bytes) {
+Explanation describe_text_damage(std::string_view bytes) {
   std::string damage;
   if (is_marked_utf16(bytes))
     damage = "it was saved as UTF-16 text with a byte order mark, as `>` in PowerShell does";
@@ -78,9 +78,9 @@ std::string describe_text_damage(std::string_view bytes) {
   else if (has_converted_line_ends(bytes))
     damage = "its line ends were converted, as if it were text";
   else
-    return "";
-  return "this must be a binary file, but " + damage +
-         ". Copy the original again without opening it in an editor. To send it by e-mail, put it in a ZIP archive.";
+    return {};
+  return {"this must be a binary file, but " + damage,
+          "Copy the original again without opening it in an editor. To send it by e-mail, put it in a ZIP archive."};
 }
 
 Result<std::string> restore_binary_file(std::string bytes, const std::string& file) {
@@ -89,7 +89,7 @@ Result<std::string> restore_binary_file(std::string bytes, const std::string& fi
   for (const char* line_end : {prevailing_line_end(unmarked), "\n"})
     if (auto original = without_outer_blanks(absl::StrReplaceAll(unmarked, {{line_end, "\n"}})))
       return *std::move(original);
-  if (std::string damage = describe_text_damage(bytes); !damage.empty())
+  if (Explanation damage = describe_text_damage(bytes); !damage.empty())
     return fail(Reason::MALFORMED, file, std::move(damage));
   return bytes;
 }

@@ -10,8 +10,8 @@
 namespace kimberlite {
 
 /// Returns sentences that name the damage and its fix, if the bytes have a byte order mark or converted line ends.
-/// Otherwise returns "". Call it only for bytes that did not parse.
-std::string describe_text_damage(std::string_view bytes);
+/// Otherwise the result is empty. Call it only for bytes that did not parse.
+Explanation describe_text_damage(std::string_view bytes);
 
 /// Returns the original bytes of a transaction file, recovery statement, recovery proposal or proof. Undoes changed
 /// line ends, a UTF-8 byte order mark and outer blank lines, if the file parses only without them. The caller must

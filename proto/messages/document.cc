@@ -53,7 +53,7 @@ std::optional<DocumentId> DocumentId::from_fields(std::string_view party, std::s
 
 Result<void> check_document_size(std::uint64_t bytes) {
   if (bytes == 0)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "bytes", "the file is empty. Check that you chose the right file.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "bytes", "the file is empty", "Check that you chose the right file.");
   if (bytes <= kDocumentBytesMax) return {};
   return fail(Reason::DOCUMENT_TOO_LARGE, "bytes",
               "the file has " + std::to_string(bytes) + " bytes, but a document may have at most " +

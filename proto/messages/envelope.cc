@@ -31,20 +31,19 @@ Result<void> check_network(const v1::Envelope& envelope, const Digest& chain_id)
   if (named.size() != Digest::kSize || named == chain_id.view()) return {};
   return fail(Reason::WRONG_NETWORK, "chain_id",
               "the envelope was signed for network " + Digest::from_bytes(named)->hex() + ", but this is network " +
-                  chain_id.hex() + ". Sign it again with this network's genesis document. " +
-                  std::string(kGenesisLayoutAdvice));
+                  chain_id.hex(),
+              "Sign it again with this network's genesis document. " + std::string(kGenesisLayoutAdvice));
 }
 
 // People carry transaction files to a node, so an envelope that does not parse may have been treated as text.
 void add_text_damage(std::string_view signed_bytes, Error& error) {
-  std::string damage = describe_text_damage(signed_bytes);
+  Explanation damage = describe_text_damage(signed_bytes);
   if (damage.empty() &&
       (signed_bytes.starts_with("\n\n") || signed_bytes.starts_with("\r\n") || signed_bytes.ends_with('\n')))
-    damage =
-        "a line end or blank line was added before or after this binary file. Copy the original again without "
-        "opening it in an editor.";
-  if (!damage.empty())
-    error.message.append(error.message.ends_with('.') ? " " : ". ").append("Likely cause: ").append(damage);
+    damage = {"a line end or blank line was added before or after this binary file",
+              "Copy the original again without "
+              "opening it in an editor."};
+  if (!damage.empty()) error.message = damage.prefixed(error.message.sentences() + " Likely cause: ");
 }
 
 // A parsed envelope, with the payload and signature that still have to be verified.

@@ -89,8 +89,8 @@ Result<EventContent> unpack(const google::protobuf::Any& packed) {
   const EventKind* kind = packed_kind(packed);
   if (kind == nullptr)
     return fail(Reason::NOT_YET_IN_FORCE, "other",
-                "this release does not support the event \"" + packed.type_url() +
-                    "\". Check the event's type, or upgrade to a release that supports it.");
+                "this release does not support the event \"" + packed.type_url() + "\"",
+                "Check the event's type, or upgrade to a release that supports it.");
   std::unique_ptr<Message> message = new_message(*kind->type);
   if (Result<void> parsed = parse_strict(packed.value(), *message); !parsed) {
     Error& error = parsed.error();
@@ -106,8 +106,8 @@ Result<EventContent> open_event(const v1::Event& event) {
   if (event.has_other()) return unpack(event.other());
   const FieldDescriptor* field = field_of(event);
   if (field == nullptr)
-    return fail(Reason::MISSING_FIELD, "kind",
-                "the event is empty: it does not contain an action, such as cert.ship. Set the event's action.");
+    return fail(Reason::MISSING_FIELD, "kind", "the event is empty: it does not contain an action, such as cert.ship",
+                "Set the event's action.");
   return EventContent{event_kind_of(*field->message_type()), &event.GetReflection()->GetMessage(event, field), nullptr};
 }
 

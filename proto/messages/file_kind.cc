@@ -152,22 +152,18 @@ bool could_be_file_of_kind(FileKind found, FileKind expected) {
 
 }  // namespace
 
-std::string describe_wrong_file(std::string_view bytes, FileKind expected) {
+Explanation describe_wrong_file(std::string_view bytes, FileKind expected) {
   std::optional<FileKind> kind = kind_by_first_bytes(bytes);
   if (!kind) kind = kind_of_message_file(bytes);
   if (!kind) kind = kind_of_text_file(bytes);
-  if (!kind || could_be_file_of_kind(*kind, expected)) return "";
+  if (!kind || could_be_file_of_kind(*kind, expected)) return {};
   const FileKindWords found = words_for_file(*kind);
-  return std::string("this is ")
-      .append(found.name)
-      .append(", not ")
-      .append(words_for_file(expected).name)
-      .append(". ")
-      .append(found.advice);
+  return {std::string("this is ").append(found.name).append(", not ").append(words_for_file(expected).name),
+          found.advice};
 }
 
 Result<void> check_file_kind(std::string_view bytes, FileKind expected, const std::string& file) {
-  std::string message = describe_wrong_file(bytes, expected);
+  Explanation message = describe_wrong_file(bytes, expected);
   if (message.empty()) return {};
   return fail(Reason::MALFORMED, file, std::move(message));
 }

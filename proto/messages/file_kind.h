@@ -46,9 +46,9 @@ enum class FileKind : std::uint8_t {
   kOtherText,
 };
 
-/// Returns sentences that name the file's kind and the fix, if it is recognizably not of the kind `expected`. Returns
-/// "" for any file that could be a damaged one of that kind.
-std::string describe_wrong_file(std::string_view bytes, FileKind expected);
+/// Names the file's kind and the fix, if it is recognizably not of the kind `expected`. The result
+/// is empty for any file that could be a damaged one of that kind.
+Explanation describe_wrong_file(std::string_view bytes, FileKind expected);
 /// Fails with MALFORMED, naming `file`, if describe_wrong_file() finds a wrong kind of file.
 Result<void> check_file_kind(std::string_view bytes, FileKind expected, const std::string& file);
 
@@ -58,7 +58,7 @@ template <typename Parsed>
 Result<Parsed> explain_wrong_file(Result<Parsed> parsed, std::string_view bytes, FileKind expected,
                                   const std::string& file) {
   if (parsed) return parsed;
-  std::string message = describe_wrong_file(bytes, expected);
+  Explanation message = describe_wrong_file(bytes, expected);
   if (message.empty()) return parsed;
   return fail(parsed.error().reason, file, std::move(message));
 }

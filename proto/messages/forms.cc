@@ -72,8 +72,8 @@ constexpr std::array kSizedForms{
     SizedForm{Form::NONCE, kNonceBytes},
 };
 
-Fault fault(Reason reason, std::string message, std::string field = {}) {
-  return Error{reason, std::move(field), std::move(message)};
+Fault fault(Reason reason, Explanation message, std::string_view field = {}) {
+  return Error{reason, field, std::move(message)};
 }
 
 // The following checks cover fields that depend on another field, or that allow only some values of an enum.
@@ -90,7 +90,7 @@ Fault check_delegation_end(const Message& message) {
   const auto& event = static_cast<const v1::KeyRegister&>(message);
   if (event.to_ms() == 0 || event.to_ms() > event.from_ms()) return {};
   return fault(Reason::FIELD_OUT_OF_RANGE,
-               "the key's validity must end after it begins. Choose a later end, or omit the end.");
+               {"the key's validity must end after it begins", "Choose a later end, or omit the end."});
 }
 
 Fault check_new_node_address(const Message& message) {
@@ -278,7 +278,8 @@ Fault check_message(const Message& message) {
       std::vector<std::string> others;
       for (auto other = check + 1; other != checks.end(); ++other)
         if (is_missing(check_field(message, *other))) others.push_back(other->field->name());
-      if (!others.empty()) found->message += " (also missing: " + absl::StrJoin(others, ", ") + ")";
+      if (!others.empty())
+        found->message = found->message.cause() + " (also missing: " + absl::StrJoin(others, ", ") + ")";
     }
     found->field.insert(0, check->field->name());
     return found;
@@ -311,10 +312,10 @@ Fault find_invisible_text(const Message& message, IsText is_text) {
                                        ? reflection.GetRepeatedStringReference(message, field, index, &scratch)
                                        : reflection.GetStringReference(message, field, &scratch);
         if (is_text(value)) continue;
-        return fault(
-            Reason::FIELD_OUT_OF_RANGE,
-            quoted_excerpt(value) + " contains invisible or control characters. Remove them, or type the text again.",
-            path(index));
+        return fault(Reason::FIELD_OUT_OF_RANGE,
+                     {quoted_excerpt(value) + " contains invisible or control characters",
+                      "Remove them, or type the text again."},
+                     path(index));
       }
       Fault found = find_invisible_text(field->is_repeated() ? reflection.GetRepeatedMessage(message, field, index)
                                                              : reflection.GetMessage(message, field),

@@ -171,9 +171,8 @@ bool is_canonical(std::string_view bytes, const Message& message) {
 Result<void> parse_strict(std::string_view bytes, Message& message, const StrictLimits& limits) {
   quiet_protobuf();
   if (bytes.size() > INT_MAX)
-    return fail(
-        Reason::MALFORMED, "",
-        "the data exceeds the maximum size of a protobuf message, which is 2 GiB. Check that you gave the right file.");
+    return fail(Reason::MALFORMED, "", "the data exceeds the maximum size of a protobuf message, which is 2 GiB",
+                "Check that you gave the right file.");
   const bool parsed = message.ParseFromArray(bytes.data(), static_cast<int>(bytes.size()));
   Fault found = StrictChecker(limits).check_message(message, 1);
   if (!parsed) {
@@ -186,10 +185,8 @@ Result<void> parse_strict(std::string_view bytes, Message& message, const Strict
   }
   if (found) return std::unexpected(std::move(*found));
   if (!is_canonical(bytes, message)) {
-    return fail(Reason::MALFORMED, "",
-                "the " + message.GetDescriptor()->name() +
-                    " message is not canonically encoded. Write the fields in number order, omit default values, and "
-                    "use the shortest varints.");
+    return fail(Reason::MALFORMED, "", "the " + message.GetDescriptor()->name() + " message is not canonically encoded",
+                "Write the fields in number order, omit default values, and use the shortest varints.");
   }
   return {};
 }

@@ -89,23 +89,21 @@ Result<PublicKey> check_root_key(const v1::ProvenRootKey& root, const std::strin
 Result<void> check_recovery_statement(const EndingEpoch& ending, const v1::Testimony& statement,
                                       std::uint64_t base_view) {
   if (statement.chain_id() != ending.chain_id.view())
-    return fail(Reason::WRONG_NETWORK, "testimonies",
-                "a recovery statement belongs to another network. Make the recovery proposal again, with statements "
-                "from this network's nodes only.");
+    return fail(Reason::WRONG_NETWORK, "testimonies", "a recovery statement belongs to another network",
+                "Make the recovery proposal again, with statements from this network's nodes only.");
   if (statement.epoch() != ending.epoch.value || statement.validator() >= ending.voters.size())
     return fail(Reason::PROOF_INVALID, "testimonies",
                 "a recovery statement for epoch " + std::to_string(statement.epoch()) +
                     " is not from a validator of epoch " + std::to_string(ending.epoch.value) +
-                    ", which is the epoch (period with the same validators) being recovered. Make the recovery "
-                    "proposal again without that statement.");
+                    ", which is the epoch (period with the same validators) being recovered",
+                "Make the recovery proposal again without that statement.");
   const Validator& author = ending.voters[statement.validator()];
   const auto signature = Signature::from_bytes(statement.signature());
   if (!signature ||
       !verify_tagged(author.key, kRecoveryStatementTag, recovery_statement_payload(statement), *signature))
-    return fail(
-        Reason::BAD_SIGNATURE, "testimonies",
-        "the recovery statement of " + author.participant +
-            " does not have a valid signature by its node. Ask that node's operator to send the statement again.");
+    return fail(Reason::BAD_SIGNATURE, "testimonies",
+                "the recovery statement of " + author.participant + " does not have a valid signature by its node",
+                "Ask that node's operator to send the statement again.");
   if (!statement.has_certificate()) return {};
   const v1::QuorumCertificate& votes = statement.certificate();
   const bool notarized = votes.kind() == v1::VOTE_KIND_NOTARIZE;
@@ -117,9 +115,8 @@ Result<void> check_recovery_statement(const EndingEpoch& ending, const v1::Testi
                     " has no valid quorum certificate (the votes of enough validators)");
   if (votes.view() > base_view)
     return fail(Reason::PROOF_INVALID, "testimonies",
-                "the node of " + author.participant +
-                    " has a newer block than the one that the proposal builds on. Make a new proposal that includes "
-                    "that block.");
+                "the node of " + author.participant + " has a newer block than the one that the proposal builds on",
+                "Make a new proposal that includes that block.");
   return {};
 }
 
@@ -132,20 +129,20 @@ bool ascends(const List& list) {
 Result<void> check_recovery_statements(const EndingEpoch& ending, const v1::RescueProposal& proposal,
                                        RecoveryPlan& plan) {
   if (!ascends(proposal.testimonies()))
-    return fail(Reason::MALFORMED, "testimonies",
-                "the proposal must have at most one recovery statement from each node, in the order of the validator "
-                "list. Get a new copy of the recovery proposal from its author.");
+    return fail(
+        Reason::MALFORMED, "testimonies",
+        "the proposal must have at most one recovery statement from each node, in the order of the validator list",
+        "Get a new copy of the recovery proposal from its author.");
   for (const v1::Testimony& statement : proposal.testimonies()) {
     TRY(check_recovery_statement(ending, statement, proposal.rescue().certificate().view()));
     plan.statements.push_back(summarize_statement(statement, ending.voters[statement.validator()].participant));
   }
   const std::size_t needed = recovery_threshold(ending.voters.size());
   if (plan.statements.size() >= needed) return {};
-  return fail(
-      Reason::NOT_ENOUGH_SIGNATURES, "testimonies",
-      "recovery statements from " + std::to_string(needed) + " of the " + std::to_string(ending.voters.size()) +
-          " validators are required, but the proposal has only " + std::to_string(plan.statements.size()) +
-          ". With too few, the recovery could discard a final block. Collect statements from more surviving nodes.");
+  return fail(Reason::NOT_ENOUGH_SIGNATURES, "testimonies",
+              "recovery statements from " + std::to_string(needed) + " of the " + std::to_string(ending.voters.size()) +
+                  " validators are required, but the proposal has only " + std::to_string(plan.statements.size()),
+              "With too few, the recovery could discard a final block. Collect statements from more surviving nodes.");
 }
 
 /// Checks the proposal's recent leaf hashes. They must lead to the log root in the last block's record, and they must
@@ -190,16 +187,18 @@ Result<void> check_root_signatures(const EndingEpoch& ending, const v1::RescuePr
   if (static_cast<std::size_t>(proposal.rescue().roots_size()) != ending.voters.size())
     return fail(Reason::MALFORMED, "rescue.roots",
                 "the recovery proposal must list one root key for each participant that was a validator just before "
-                "the recovery. Get a new copy of the proposal from its author.");
+                "the recovery",
+                "Get a new copy of the proposal from its author.");
   if (!ascends(proposal.signatures()))
-    return fail(Reason::MALFORMED, "signatures",
-                "the proposal must have at most one signature from each participant, in the order of the validator "
-                "list. Get a new copy of the recovery proposal from its author.");
+    return fail(
+        Reason::MALFORMED, "signatures",
+        "the proposal must have at most one signature from each participant, in the order of the validator list",
+        "Get a new copy of the recovery proposal from its author.");
   const std::string payload = vote_payload(ending.chain_id, ending.epoch, plan.last.view, plan.block);
   for (const v1::RootSignature& each : proposal.signatures()) {
     if (each.validator() >= ending.voters.size())
       return fail(Reason::MALFORMED, "signatures",
-                  "the recovery proposal is signed by a participant that was not a validator just before the recovery. "
+                  "the recovery proposal is signed by a participant that was not a validator just before the recovery",
                   "Get a new copy of the proposal from its author.");
     const std::string& participant = ending.voters[each.validator()].participant;
     TRY_ASSIGN(const auto key,
@@ -230,7 +229,7 @@ Result<ExpectedLastBlock> verify_recovery_certificate(const EndingEpoch& ending,
     const std::uint32_t signer = certificate.validators(i);
     if (signer >= ending.voters.size())
       return fail(Reason::FIELD_OUT_OF_RANGE, ".validators",
-                  "the disaster recovery is signed by a participant that was not a validator just before the recovery. "
+                  "the disaster recovery is signed by a participant that was not a validator just before the recovery",
                   "Do not trust this data. Get a new copy from its source or from another node.");
     TRY_ASSIGN(const auto key,
                check_root_key(recovery_proof.roots(i), ending.voters[signer].participant, expected.base));
@@ -287,8 +286,8 @@ Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, con
 
   if (proposal.blocks().empty())
     return fail(Reason::MALFORMED, "blocks",
-                "the recovery proposal has no blocks, but needs at least the block that completes the recovery. Get a "
-                "new copy of the proposal from its author.");
+                "the recovery proposal has no blocks, but needs at least the block that completes the recovery",
+                "Get a new copy of the proposal from its author.");
   const std::string& leaf = proposal.blocks().rbegin()->record_leaf();
   auto last = decode_block_leaf(leaf);
   if (!last) return fail(last.error().reason, "blocks", last.error().message);

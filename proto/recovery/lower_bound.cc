@@ -15,7 +15,7 @@ namespace kimberlite {
 namespace {
 
 std::unexpected<Error> unverified(const std::string& source, const Error& why) {
-  return fail(why.reason, source, why.field.empty() ? why.message : why.field + ": " + why.message);
+  return fail(why.reason, source, why.field.empty() ? why.message : why.message.prefixed(why.field + ": "));
 }
 
 Result<LowerBound> proof_bound(const std::string& file, const FileReader& read, const GenesisDocument& genesis) {
@@ -94,20 +94,21 @@ Result<void> check_lower_bound(const RecoveryPlan& plan, const LowerBound& bound
   const BlockHeader& kept = plan.newest_kept();
   const auto loses_blocks = fail(Reason::RECOVERY_LOSES_BLOCKS, bound.source,
                                  "this file or mirror shows a final log of " + std::to_string(size.value) +
-                                     " entries, which the recovery does not fully include. The " + "recovery keeps " +
+                                     " entries, which the recovery does not fully include. The recovery keeps " +
                                      std::to_string(kept.log_size().value) + " entries, up to block " +
                                      std::to_string(kept.height.value) + " from " + format_time(kept.time_ms));
   if (size > plan.last.log_size()) return loses_blocks;
   if (plan.recent_leaves.empty())
     return fail(Reason::BAD_REQUEST, bound.source,
-                "the recovery proposal has no log hashes, so it cannot be checked against this file or mirror. Make "
-                "the proposal again with this release.");
+                "the recovery proposal has no log hashes, so it cannot be checked against this file or mirror",
+                "Make the proposal again with this release.");
   const auto root = prefix_root(plan, size, logs);
   if (!root)
     return fail(Reason::UNAVAILABLE, bound.source,
                 "the recovery proposal cannot be checked against this file or mirror, which is older than the log "
-                "hashes in the proposal. No node or mirror supplied the hashes in between. Connect to a surviving "
-                "node, or give a recent mirror of its log with --mirror.");
+                "hashes in the proposal",
+                "No node or mirror supplied the hashes in between. Connect to a surviving node, or give a recent "
+                "mirror of its log with --mirror.");
   if (*root != bound.checkpoint.root) return loses_blocks;
   return {};
 }

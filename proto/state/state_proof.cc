@@ -26,18 +26,18 @@ constexpr std::uint32_t kFormat = 1;
 constexpr StrictLimits kProofLimits{.text_bytes_max = kNoteBytesMax,
                                     .repeated_max = std::max<std::size_t>(kEpochLinksMax, kRelatedRecordsMax)};
 
-void append_likely_cause(Error& error, std::string_view cause) {
-  error.message.append(error.message.ends_with('.') ? " " : ". ").append("Likely cause: ").append(cause);
+void append_likely_cause(Error& error, const Explanation& likely_cause) {
+  error.message = likely_cause.prefixed(error.message.sentences() + " Likely cause: ");
 }
 
 // Adds the name of the failed proof step and its likely cause to an error.
-std::unexpected<Error> step_error(std::string_view step, Error error, std::string_view likely_cause) {
+std::unexpected<Error> step_error(std::string_view step, Error error, const Explanation& likely_cause) {
   error.field = error.field.empty() ? std::string(step) : std::string(step) + "." + error.field;
   append_likely_cause(error, likely_cause);
   return std::unexpected(std::move(error));
 }
 
-std::unexpected<Error> step_error(std::string_view step, std::string message, std::string_view likely_cause) {
+std::unexpected<Error> step_error(std::string_view step, Explanation message, const Explanation& likely_cause) {
   return step_error(step, Error{Reason::PROOF_INVALID, "", std::move(message)}, likely_cause);
 }
 
@@ -69,9 +69,8 @@ Result<void> parse_proof_file(std::string_view file, v1::StateProof& proof) {
   if (proof.checkpoint().empty())
     return fail(Reason::PROOF_TRUNCATED, "checkpoint", "the proof file has no checkpoint");
   if (proof.format() != kFormat)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "format",
-                "this release supports only format 1 of proof files. Use a release that supports this file's format, "
-                "or fetch the proof again.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "format", "this release supports only format 1 of proof files",
+                "Use a release that supports this file's format, or fetch the proof again.");
   if (std::cmp_greater(proof.related_size(), kRelatedRecordsMax))
     return fail(Reason::FIELD_OUT_OF_RANGE, "related",
                 "a proof may have at most " + std::to_string(kRelatedRecordsMax) + " related records");
@@ -150,15 +149,16 @@ Result<void> check_inclusion(const v1::StateProof& proof, const Checkpoint& chec
 Result<void> check_network(const v1::StateProof& proof, const GenesisDocument& genesis) {
   const Result<BlockHeader> header = decode_block_leaf(proof.record_leaf());
   if (!header || header->chain_id == genesis.chain_id) return {};
-  if (std::string cause = explain_layout_mismatch(genesis, header->chain_id.hex()); !cause.empty())
+  if (Explanation cause = explain_layout_mismatch(genesis, header->chain_id.hex()); !cause.empty())
     return fail(Reason::WRONG_NETWORK, "record.chain_id", std::move(cause));
   return step_error(
       "record",
       Error{Reason::WRONG_NETWORK, "chain_id",
             "the proof is for network " + header->chain_id.hex() + ", but the genesis document is for network " +
                 genesis.chain_id.hex()},
-      "the proof belongs to another network, or the genesis document was edited or reformatted, which changes the "
-      "chain id. Check that you have the original genesis document. If you do, do not trust this proof.");
+      {"the proof belongs to another network, or the genesis document was edited or reformatted, which changes the "
+       "chain id",
+       "Check that you have the original genesis document. If you do, do not trust this proof."});
 }
 
 Result<BlockHeader> check_record(const v1::StateProof& proof, const EpochSets& known) {

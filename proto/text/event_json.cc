@@ -78,13 +78,12 @@ std::string trader_pseudonym(std::string_view name) {
 Result<v1::Event> event_from_json(const boost::json::object& object, const Notations& notations) {
   const auto* action = object.if_contains("action");
   if (action == nullptr || !action->is_string())
-    return fail(Reason::BAD_REQUEST, "action",
-                "the event has no name. Set \"action\" to an event name such as \"cert.ship\".");
+    return fail(Reason::BAD_REQUEST, "action", "the event has no name",
+                "Set \"action\" to an event name such as \"cert.ship\".");
   const EventKind* kind = event_kind_named(std::string_view(action->get_string()));
   if (kind == nullptr) {
-    return fail(Reason::BAD_REQUEST, "action",
-                "there is no event named \"" + std::string(action->get_string()) +
-                    "\". `kimberlite help events` lists all events.");
+    return fail(Reason::BAD_REQUEST, "action", "there is no event named \"" + std::string(action->get_string()) + "\"",
+                "`kimberlite help events` lists all events.");
   }
   const std::unique_ptr<google::protobuf::Message> content(
       google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind->type)->New());

@@ -122,8 +122,8 @@ Result<std::string> number_text(const boost::json::value& value, const std::stri
   const auto* floating = value.if_double();
   if (floating == nullptr) return boost::json::serialize(value);
   if (!(*floating < kExactBelow && *floating > -kExactBelow))
-    return fail(Reason::FIELD_OUT_OF_RANGE, path,
-                "the number is too large to be exact as a JSON number. Write it as a string, in quotes.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, path, "the number is too large to be exact as a JSON number",
+                "Write it as a string, in quotes.");
   std::array<char, 32> digits{};
   const auto end =
       std::to_chars(digits.data(), digits.data() + digits.size(), *floating, std::chars_format::general, kExactDigits);

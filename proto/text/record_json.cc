@@ -14,8 +14,8 @@ using google::protobuf::Message;
 Result<std::unique_ptr<Message>> parse_state_value(std::string_view key, std::string_view value) {
   const RecordKind* kind = record_kind_of_key(key);
   if (kind == nullptr)
-    return fail(Reason::BAD_REQUEST, std::string(key),
-                "this release does not support records of this kind. Check the record's key, or upgrade this program.");
+    return fail(Reason::BAD_REQUEST, std::string(key), "this release does not support records of this kind",
+                "Check the record's key, or upgrade this program.");
   std::unique_ptr<Message> message(
       google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind->type)->New());
   if (!message->ParseFromArray(value.data(), static_cast<int>(value.size())))

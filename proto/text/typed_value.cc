@@ -120,10 +120,11 @@ char implied_decimal_separator(const Digits& digits) {
 }
 
 std::unexpected<Error> ambiguous_amount_error(std::string_view text, const Digits& digits) {
-  return fail(Reason::BAD_AMOUNT, "",
-              quoted_excerpt(text) + " could mean " + digits.joined() + " or " + digits.groups[0] + "." +
-                  digits.groups[1] + ". Write the first as " + digits.joined() +
-                  ".00. Round the second to two decimal places, because the ledger stores only two.");
+  return fail(
+      Reason::BAD_AMOUNT, "",
+      quoted_excerpt(text) + " could mean " + digits.joined() + " or " + digits.groups[0] + "." + digits.groups[1],
+      "Write the first as " + digits.joined() +
+          ".00. Round the second to two decimal places, because the ledger stores only two.");
 }
 
 std::unexpected<Error> invalid_amount_error(std::string_view text, AmountUnit unit) {
@@ -133,8 +134,8 @@ std::unexpected<Error> invalid_amount_error(std::string_view text, AmountUnit un
                            : unit == AmountUnit::kDollars ? " in US dollars"
                                                           : "";
   return fail(Reason::BAD_AMOUNT, "",
-              quoted_excerpt(text) + (is_negative ? " is negative" : " is not a valid amount" + kind) +
-                  ". Write an amount such as 1234.50.");
+              quoted_excerpt(text) + (is_negative ? " is negative" : " is not a valid amount" + kind),
+              "Write an amount such as 1234.50.");
 }
 
 std::string normalize_hs_code(std::string_view text) {
@@ -203,7 +204,8 @@ Result<std::int64_t> parse_typed_amount(std::string_view text, Notation notation
   while (decimals.size() > kDecimals && decimals.back() == '0') decimals.pop_back();
   if (decimals.size() > kDecimals)
     return fail(Reason::BAD_AMOUNT, "",
-                quoted_excerpt(text) + " has " + std::to_string(decimals.size()) + " decimal places. Round it to two.");
+                quoted_excerpt(text) + " has " + std::to_string(decimals.size()) + " decimal places",
+                "Round it to two.");
   whole.erase(0, std::min(whole.find_first_not_of('0'), whole.size()));
   auto amount = parse_hundredths((whole.empty() ? "0" : whole) + "." + (decimals.empty() ? "0" : decimals));
   if (!amount) return invalid_amount_error(text, unit);
@@ -218,8 +220,8 @@ Result<std::string> normalize_count(std::string_view text, Notation notation) {
   const bool is_whole = !digits.groups.empty() && digits.groups.back().find_first_not_of('0') == std::string::npos;
   if (is_whole && is_ambiguous_amount(digits) && notation.decimal_separator == '\0')
     return fail(Reason::BAD_AMOUNT, "",
-                quoted_excerpt(text) + " could mean " + digits.groups[0] + " or " + digits.joined() +
-                    ". Write it with digits only.");
+                quoted_excerpt(text) + " could mean " + digits.groups[0] + " or " + digits.joined(),
+                "Write it with digits only.");
   if (is_whole && separator != '\0') return before_decimals(digits).joined();
   return are_thousands(digits) ? digits.joined() : typed;
 }
@@ -229,12 +231,12 @@ Result<std::int32_t> parse_typed_date(std::string_view text, Notation notation) 
   const char first = date.evident_order != '\0' ? date.evident_order : notation.date_order;
   if (first == '\0' && date.day_first != date.month_first)
     return fail(Reason::BAD_DATES, "",
-                quoted_excerpt(text) + " could mean " + date.day_first + " or " + date.month_first +
-                    ". Write the date as YYYY-MM-DD.");
+                quoted_excerpt(text) + " could mean " + date.day_first + " or " + date.month_first,
+                "Write the date as YYYY-MM-DD.");
   auto day = parse_date(first == 'm' ? date.month_first : date.day_first);
   if (!day)
-    return fail(Reason::BAD_DATES, "",
-                quoted_excerpt(text) + " is not a valid date. Write it as YYYY-MM-DD, such as 2007-01-31.");
+    return fail(Reason::BAD_DATES, "", quoted_excerpt(text) + " is not a valid date",
+                "Write it as YYYY-MM-DD, such as 2007-01-31.");
   return day;
 }
 
@@ -269,8 +271,8 @@ Result<std::vector<std::string>> parse_typed_list(std::string_view text) {
   if (digits.separators.starts_with(',') && are_thousands(digits))
     return fail(Reason::BAD_REQUEST, "",
                 quoted_excerpt(text) + " is ambiguous: it could be one number or " +
-                    std::to_string(digits.groups.size()) +
-                    " separate numbers. Write one number without commas, or separate several numbers with semicolons.");
+                    std::to_string(digits.groups.size()) + " separate numbers",
+                "Write one number without commas, or separate several numbers with semicolons.");
   std::string typed(text);
   std::ranges::replace_if(typed, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ';');
   typed = normalize_characters(typed);
@@ -280,9 +282,8 @@ Result<std::vector<std::string>> parse_typed_list(std::string_view text) {
     const std::string entry(trimmed(std::string_view(typed).substr(begin, end - begin)));
     if (is_truncated_number(entry))
       return fail(Reason::BAD_REQUEST, "",
-                  quoted_excerpt(entry) +
-                      " looks like a long number that a spreadsheet has shortened. Format the column as text, and "
-                      "enter the number again.");
+                  quoted_excerpt(entry) + " looks like a long number that a spreadsheet has shortened",
+                  "Format the column as text, and enter the number again.");
     if (!entry.empty()) entries.push_back(entry);
     begin = end + 1;
   }

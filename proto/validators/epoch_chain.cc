@@ -43,7 +43,7 @@ class LinkChecker {
   }
 
  private:
-  [[nodiscard]] std::unexpected<Error> link_error(Reason reason, const std::string& field, std::string message) const {
+  [[nodiscard]] std::unexpected<Error> link_error(Reason reason, const std::string& field, Explanation message) const {
     return fail(reason, path_ + field, std::move(message));
   }
 

@@ -26,8 +26,8 @@ Result<void> check_quorum(const Digest& chain_id, const v1::QuorumCertificate& c
     if (signer >= voters.size() || (i > 0 && signer <= certificate.validators(i - 1)))
       return fail(Reason::FIELD_OUT_OF_RANGE, ".validators",
                   "the list of signing validators is invalid: the validator indices must be ascending and below " +
-                      std::to_string(voters.size()) +
-                      ". Do not trust this data. Get a new copy from its source or from another node.");
+                      std::to_string(voters.size()),
+                  "Do not trust this data. Get a new copy from its source or from another node.");
     const auto signature = Signature::from_bytes(certificate.signatures(i));
     if (!signature || !verify_tagged(keys[signer], tag, payload, *signature))
       return fail(Reason::BAD_SIGNATURE, ".signatures[" + std::to_string(i) + "]",

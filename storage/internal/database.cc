@@ -144,7 +144,8 @@ Result<void> check_free_space(const std::filesystem::path& directory, rocksdb::E
   if (!env.GetFreeSpace(directory.string(), &free_bytes).ok() || free_bytes >= kFreeBytesMin) return {};
   return fail(Reason::STORE_IO, directory.string(),
               "the disk has only " + std::to_string(free_bytes >> 20) + " MiB free, but " +
-                  std::to_string(kFreeBytesMin >> 20) + " MiB are needed. Free some disk space.");
+                  std::to_string(kFreeBytesMin >> 20) + " MiB are needed",
+              "Free some disk space.");
 }
 
 Result<std::shared_ptr<Database>> Database::open(const std::filesystem::path& directory, rocksdb::Env& env,
@@ -238,7 +239,7 @@ rocksdb::ColumnFamilyHandle* Database::family(Family family) const {
 std::unexpected<Error> Database::read_error(const rocksdb::Status& status, Family family) const {
   auto error = database_error(status, kFamilyNames[static_cast<std::size_t>(family)]);
   const std::lock_guard lock(damage_mutex_);
-  if (damage_.empty() && error.error().reason == Reason::STORE_CORRUPT) damage_ = error.error().message;
+  if (damage_.empty() && error.error().reason == Reason::STORE_CORRUPT) damage_ = error.error().message.text();
   return error;
 }
 

@@ -25,8 +25,8 @@ std::unexpected<Error> missing(Family family, std::string_view what, std::uint64
 
 std::unexpected<Error> beyond_log(std::string_view what, LogSize size) {
   return fail(Reason::NOT_FOUND, std::string(what),
-              "the request is beyond the end of the log, which has " + std::to_string(size.value) +
-                  " entries. Request an earlier part of the log, or try again when the log has grown.");
+              "the request is beyond the end of the log, which has " + std::to_string(size.value) + " entries",
+              "Request an earlier part of the log, or try again when the log has grown.");
 }
 
 Digest digest_at(std::string_view hashes, std::size_t index) {
@@ -173,8 +173,8 @@ Result<Digest> DatabaseSnapshot::log_node(unsigned level, std::uint64_t index) c
 Result<std::string> DatabaseSnapshot::tile(unsigned level, std::uint64_t index, unsigned width) const {
   if (width == 0 || width > kTileWidth)
     return fail(Reason::NOT_FOUND, "tile",
-                "a tile (a file of log hashes) must have 1 to 256 hashes, not " + std::to_string(width) +
-                    ". Request a tile width in that range.");
+                "a tile (a file of log hashes) must have 1 to 256 hashes, not " + std::to_string(width),
+                "Request a tile width in that range.");
   const std::uint64_t nodes = level >= 64 / kTileHeight ? 0 : record_.tip.log_size.value >> (kTileHeight * level);
   if (index > nodes >> kTileHeight || index * kTileWidth + width > nodes)
     return beyond_log("tile", record_.tip.log_size);
@@ -183,9 +183,10 @@ Result<std::string> DatabaseSnapshot::tile(unsigned level, std::uint64_t index, 
 
 Result<std::string> DatabaseSnapshot::entry_bundle(std::uint64_t index, unsigned width) const {
   if (width == 0 || width > kTileWidth)
-    return fail(Reason::NOT_FOUND, "entries",
-                "an entry bundle (a file of consecutive log entries) must have 1 to 256 entries, not " +
-                    std::to_string(width) + ". Request a number of entries in that range.");
+    return fail(
+        Reason::NOT_FOUND, "entries",
+        "an entry bundle (a file of consecutive log entries) must have 1 to 256 entries, not " + std::to_string(width),
+        "Request a number of entries in that range.");
   const std::uint64_t size = record_.tip.log_size.value;
   if (index > size >> kTileHeight || index * kTileWidth + width > size)
     return beyond_log("entries", record_.tip.log_size);

@@ -92,7 +92,7 @@ double events_per_second(HashedState& state, const std::vector<EnvelopePtr>& env
     const auto begin = Clock::now();
     auto applied = ledger::apply_envelope(state, {kNow, Epoch{1}}, *envelope);
     spent += Clock::now() - begin;
-    KIMBERLITE_ASSERT(applied, applied ? "" : applied.error().message);
+    KIMBERLITE_ASSERT(applied, applied ? "" : applied.error().message.text());
     state.apply(std::move(applied->changes));
   }
   return static_cast<double>(kTimedEvents) / std::chrono::duration<double>(spent).count();
@@ -166,7 +166,7 @@ double cpu_seconds_of_turn(HashedState& state, const VersionWorkload& workload, 
                                      ? envelopes[at]
                                      : open_envelope(envelopes[at]->signed_bytes(), workload.chain_id).value();
     auto applied = ledger::apply_envelope(state, {kNow, Epoch{1}}, *envelope);
-    KIMBERLITE_ASSERT(applied, applied ? "" : applied.error().message);
+    KIMBERLITE_ASSERT(applied, applied ? "" : applied.error().message.text());
     state.apply(std::move(applied->changes));
   }
   return static_cast<double>(std::clock() - begin) / CLOCKS_PER_SEC;

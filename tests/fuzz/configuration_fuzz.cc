@@ -41,7 +41,8 @@ void check(const std::string& text) {
   if (!configuration) {
     KIMBERLITE_ASSERT(configuration.error().reason == Reason::BAD_CONFIGURATION,
                       "every error has the reason BAD_CONFIGURATION");
-    KIMBERLITE_ASSERT(configuration.error().message.find(':') != std::string::npos, "an error names its location");
+    KIMBERLITE_ASSERT(configuration.error().message.text().find(':') != std::string::npos,
+                      "an error names its location");
     return;
   }
   KIMBERLITE_ASSERT(!configuration->participant.empty(), "required settings are present");

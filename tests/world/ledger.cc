@@ -188,7 +188,8 @@ Outcome World::submit_until(const Signer& signer, const std::vector<v1::Event>& 
     for (v1::Event& event : *envelope->mutable_events()) {
       const auto encrypted = guidance::encrypt_prices({state_, now(), chain_id.view(), signer.party, open}, event);
       if (!encrypted)
-        return {ledger::Refusal{encrypted.error().reason, 0, encrypted.error().field, encrypted.error().message}};
+        return {
+            ledger::Refusal{encrypted.error().reason, 0, encrypted.error().field, encrypted.error().message.text()}};
       event = encrypted->event;
     }
   }
@@ -248,7 +249,7 @@ World new_world(std::uint32_t rules) {
 void accept(World& world, const Signer& signer, const AnyEvent& source_event) {
   const Outcome outcome = world.submit(signer, source_event);
   ASSERT_TRUE(outcome.accepted()) << event_name(source_event.event) << " by " << signer.party << ": "
-                                  << outcome.verdict() << ", " << outcome.refusal->message;
+                                  << outcome.verdict() << ", " << outcome.refusal->message.text();
 }
 
 void expect_refused(World& world, const Signer& signer, const AnyEvent& source_event, Reason reason,
@@ -258,7 +259,7 @@ void expect_refused(World& world, const Signer& signer, const AnyEvent& source_e
   EXPECT_EQ(outcome.verdict(), reason_name(reason)) << event_name(source_event.event) << " by " << signer.party;
   EXPECT_EQ(world.state().changed_since(before), std::vector<std::string>{});
   if (outcome.accepted()) return;
-  EXPECT_FALSE(outcome.refusal->message.empty());
+  EXPECT_FALSE(outcome.refusal->message.text().empty());
   if (!field.empty()) EXPECT_EQ(outcome.refusal->field, field);
 }
 

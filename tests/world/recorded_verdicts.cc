@@ -53,7 +53,7 @@ std::string result_text(const RulesOutcome& outcome) {
 }
 
 std::string path_through_rules(const RulesOutcome& outcome) {
-  std::string path = outcome ? "" : outcome.error().message;
+  std::string path = outcome ? "" : outcome.error().message.text();
   if (outcome)
     for (const auto& [key, value] : outcome->changes) path += key.substr(0, key.find('/'));
   std::erase_if(path, [](char letter) { return letter < 'g' || letter > 'z'; });  // without codes, numbers and digests

@@ -73,8 +73,8 @@ Result<std::string> record_to_correct(const CorrectionKeys& keys, const std::str
   for (const std::string& key : candidates)
     if (keys.state.get(key)) return key;
   return fail(Reason::NOT_FOUND, typed,
-              "the ledger has no certificate, licence, note or write-off with this number or id. Check it, or see "
-              "`kimberlite correct --help`.");
+              "the ledger has no certificate, licence, note or write-off with this number or id",
+              "Check it, or see `kimberlite correct --help`.");
 }
 
 std::string correction_title(const std::string& kind, v1::StepKind step) {
@@ -121,7 +121,7 @@ void print_offer(std::ostream& out, const std::string& party, const guidance::Co
 }
 
 std::string why_blocked(const guidance::BlockedCorrection& blocked) {
-  if (blocked.refusal) return with_commands(blocked.refusal->message);
+  if (blocked.refusal) return with_commands(blocked.refusal->message.text());
   if (!blocked.later_step) return "only " + blocked.participant + " can do this.";
   const char* which = blocked.undoes == blocked.later_step->kind ? "its own " : "the ";
   return blocked.participant + " must first undo " + which + ledger::step_label(blocked.later_step->kind) + ".";

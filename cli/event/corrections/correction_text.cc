@@ -116,7 +116,7 @@ void print_corrections(std::ostream& out, const guidance::CorrectionHistory& his
         << printable(history.applied.back().previous()) << "`.\n";
 }
 
-std::string remedies_without_corrections(std::uint32_t rules_version) {
+Explanation remedies_without_corrections(std::uint32_t rules_version) {
   constexpr std::pair<const char*, const char*> kRemedies[] = {
       {"cert.void", "void a certificate before its shipment (kimberlite void)"},
       {"cert.correct",
@@ -127,9 +127,10 @@ std::string remedies_without_corrections(std::uint32_t rules_version) {
   std::vector<std::string> remedies;
   for (const auto& [event, remedy] : kRemedies)
     if (event_kind_named(event)->since <= rules_version) remedies.emplace_back(remedy);
-  return absl::StrCat("the network uses rules version ", rules_version, ", under which you can only ",
-                      absl::StrJoin(remedies, ", or "), ". For other corrections, ask the Chair to begin version ",
-                      first_version_with(RulesFeature::kCorrections), " (kimberlite rules begin).");
+  return {absl::StrCat("the network uses rules version ", rules_version, ", under which you can only ",
+                       absl::StrJoin(remedies, ", or ")),
+          absl::StrCat("For other corrections, ask the Chair to begin version ",
+                       first_version_with(RulesFeature::kCorrections), " (kimberlite rules begin).")};
 }
 
 std::string with_commands(std::string message) {

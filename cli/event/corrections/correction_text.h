@@ -7,6 +7,7 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "node/guidance/corrections/review.h"
+#include "proto/base/explanation.h"
 
 namespace kimberlite::cli {
 
@@ -20,7 +21,7 @@ std::string correction_forecast(const v1::CorrectionRecord& correction);
 void print_corrections(std::ostream& out, const guidance::CorrectionHistory& history);
 
 /// Returns the commands that correct a mistake under a rules version without corrections.
-std::string remedies_without_corrections(std::uint32_t rules_version);
+Explanation remedies_without_corrections(std::uint32_t rules_version);
 /// Replaces the events and fields that a refusal names as its remedy with their commands and options.
 std::string with_commands(std::string message);
 

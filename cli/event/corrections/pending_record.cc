@@ -19,7 +19,8 @@ std::optional<Error> pending_record(const StateReader& state, TimeMs ledger_time
     if (std::ranges::count(parties, entry.participant()) == 0) continue;
     if (const auto plan = guidance::unfinished_correction(state, ledger_time, entry.id());
         plan && plan->why == "pending")
-      return Error{Reason::UNKNOWN_CERTIFICATE, number, "this certificate is not recorded yet. " + plan->cause.message};
+      return Error{Reason::UNKNOWN_CERTIFICATE, number, "this certificate is not recorded yet",
+                   plan->cause.message.text()};
   }
   return std::nullopt;
 }

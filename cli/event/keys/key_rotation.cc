@@ -28,14 +28,15 @@ std::filesystem::path rotation_marker(const Context& context, const std::string&
 Result<void> check_can_rotate(const Context& context, const GenesisDocument& genesis, const std::string& party) {
   if (!has_confidential_values(*genesis.genesis))
     return fail(Reason::NOT_CONFIDENTIAL, "key rotate-viewing",
-                "this network has plaintext values, so it needs no viewing keys. Check --home.");
+                "this network has plaintext values, so it needs no viewing keys", "Check --home.");
   if (!is_participant_code(party))
-    return fail(Reason::BAD_REQUEST, "--as", "only a participant has a viewing key. Give its code, such as BW.");
+    return fail(Reason::BAD_REQUEST, "--as", "only a participant has a viewing key", "Give its code, such as BW.");
   const std::filesystem::path root = std::filesystem::path(context.options.home) / "keys" / party / "root.key";
   if (std::error_code status; std::filesystem::exists(root, status)) return {};
   return fail(Reason::BAD_REQUEST, root.string(),
-              "the root key must sign the registration, but this file does not exist. Check --as and --home. If the "
-              "root key is offline, use `kimberlite keys new FILE --viewing` and `kimberlite key viewing`.");
+              "the root key must sign the registration, but this file does not exist",
+              "Check --as and --home. If the root key is offline, use `kimberlite keys new FILE --viewing` and "
+              "`kimberlite key viewing`.");
 }
 
 /// Fails if the current key was registered so recently that the user may not know of it, or that the key before it
@@ -49,10 +50,9 @@ Result<void> check_not_just_rotated(const Context& context, const ClientConfig& 
   return fail(Reason::BAD_REQUEST, "--force",
               record.participant() + " already registered viewing key " + std::to_string(record.serial()) + " at " +
                   format_time(TimeMs{record.from_ms()}) + ", less than " +
-                  std::to_string(ledger::kPreviousViewingKeyDays) +
-                  " days ago, so nothing was changed. If a key is lost or stolen, add --force. Events that were signed "
-                  "for an earlier key are then refused at once, and pending corrections of prices may have to be "
-                  "withdrawn and proposed again.");
+                  std::to_string(ledger::kPreviousViewingKeyDays) + " days ago, so nothing was changed",
+              "If a key is lost or stolen, add --force. Events that were signed for an earlier key are then refused at "
+              "once, and pending corrections of prices may have to be withdrawn and proposed again.");
 }
 
 /// Copies the key to the participant's node on this machine. Returns the path of the copy, or "" if there is no such

@@ -20,9 +20,8 @@ constexpr std::size_t kUndatedBytesMax = 256UL * 1024 * 1024;
 constexpr std::size_t kBundlesWithoutProgressMax = 40;
 
 Result<void> entries_differ(const TileSource& source) {
-  return fail(Reason::PROOF_INVALID, source.name(),
-              "these log entries are not the ones that the validators signed. Do not trust this node. Choose another "
-              "one with --node and --http.");
+  return fail(Reason::PROOF_INVALID, source.name(), "these log entries are not the ones that the validators signed",
+              "Do not trust this node. Choose another one with --node and --http.");
 }
 
 /// Returns true if the bundle has the record of a block from before `time`.

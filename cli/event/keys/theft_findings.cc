@@ -47,8 +47,8 @@ auto fetch_when_current(const std::string& address, std::int64_t timeout_ms, con
     if (auto result = fetch(); !result || is_current(*result)) return result;
     std::this_thread::sleep_for(kCheckpointPollInterval);
   }
-  return fail(Reason::UNAVAILABLE, address,
-              "this node is behind. Try again, or choose another with --node and --http.");
+  return fail(Reason::UNAVAILABLE, address, "this node is behind",
+              "Try again, or choose another with --node and --http.");
 }
 
 /// Returns the records under `prefix` in which the member `party_of` is `party`. They are not verified.
@@ -94,12 +94,11 @@ Result<void> choose_stolen_keys(TheftFindings& found) {
           "newer version.");
   }
   if (!found.stolen.empty()) return {};
-  const std::string listing = " To list its keys, run `kimberlite query keys party=" + scope.party + "`.";
+  const std::string listing = "To list its keys, run `kimberlite query keys party=" + scope.party + "`.";
   if (scope.stolen_key.empty())
-    return fail(Reason::NOT_FOUND, "--as",
-                scope.party + " is not a participant whose root key was replaced." + listing);
+    return fail(Reason::NOT_FOUND, "--as", scope.party + " is not a participant whose root key was replaced", listing);
   return fail(Reason::BAD_REQUEST, "--key",
-              "this is not the key of an office, trader, administrator or delegate of " + scope.party + "." + listing);
+              "this is not the key of an office, trader, administrator or delegate of " + scope.party, listing);
 }
 
 /// Lists the signing keys that the trail's events name. Adds those whose records lead to a stolen key at any time and,

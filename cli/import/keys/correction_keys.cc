@@ -39,8 +39,8 @@ Result<std::vector<v1::KeyRecord>> nearest_keys(const CorrectionKeys& keys, std:
   for (const std::string& party : parties)
     if (auto found = keys.of(party); !found.empty()) return found;
   return fail(Reason::BAD_REQUEST, keys.office.empty() ? "--as" : "--office",
-              "the home folder has no valid key of " + (keys.office.empty() ? "" : keys.office + " in ") + wanted +
-                  ". Check your keys with `kimberlite whoami`, or choose another home folder with --home.");
+              "the home folder has no valid key of " + (keys.office.empty() ? "" : keys.office + " in ") + wanted,
+              "Check your keys with `kimberlite whoami`, or choose another home folder with --home.");
 }
 
 Result<v1::KeyRecord> answering_key(const CorrectionKeys& keys, std::string_view event,
@@ -49,7 +49,8 @@ Result<v1::KeyRecord> answering_key(const CorrectionKeys& keys, std::string_view
   if (!able.empty() && able.front().party() != able.back().party())
     return fail(Reason::BAD_REQUEST, "--as",
                 "both " + able.front().party() + " and " + able.back().party() +
-                    " can do this, and the home folder has their keys. Name one of them with --as.");
+                    " can do this, and the home folder has their keys",
+                "Name one of them with --as.");
   if (!able.empty()) return able.front();
   TRY_ASSIGN(const auto nearest, nearest_keys(keys, parties_to(correction)));
   for (const v1::CorrectionSignature& signature : std::views::reverse(correction.signatures()))
@@ -105,14 +106,13 @@ Result<v1::KeyRecord> CorrectionKeys::choose(const v1::Event& event) const {
   if (guidance::answers_correction(content.kind->name)) {
     if (const auto correction = rules.transaction.load<v1::CorrectionRecord>(record))
       return answering_key(*this, content.kind->name, *correction);
-    return fail(Reason::NOT_FOUND, record,
-                "the ledger has no such correction. Give an id such as BW-0002601-C1, which `kimberlite correct "
-                "NUMBER` and `kimberlite today` list.");
+    return fail(Reason::NOT_FOUND, record, "the ledger has no such correction",
+                "Give an id such as BW-0002601-C1, which `kimberlite correct NUMBER` and `kimberlite today` list.");
   }
   const auto proposer = guidance::proposer_of(rules, content.kind->name, record);
   if (const std::string number = event_certificate_number(event); !proposer && !number.empty())
     return fail(Reason::UNKNOWN_CERTIFICATE, number, unknown_number_message(number));
-  if (!proposer) return fail(Reason::NOT_FOUND, record, "the ledger has no such record. Check the id.");
+  if (!proposer) return fail(Reason::NOT_FOUND, record, "the ledger has no such record", "Check the id.");
   TRY_ASSIGN(const auto keys,
              nearest_keys(*this, {earlier_undoer(rules.transaction, event).value_or(proposer->party)}));
   const auto fitting = std::ranges::find_if(keys, [&](const v1::KeyRecord& key) { return proposer->has_role(key); });

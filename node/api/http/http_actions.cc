@@ -56,9 +56,8 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   std::string hex;
   for (const tables::Condition& condition : query->conditions) {
     if (condition.column != "record" && condition.column != "key")
-      return error_response(
-          {Reason::BAD_REQUEST, condition.column,
-           "unknown parameter. Use only record and key, as in /v1/actions?record=certificate/NUMBER&key=HEX."});
+      return error_response({Reason::BAD_REQUEST, condition.column, "unknown parameter",
+                             "Use only record and key, as in /v1/actions?record=certificate/NUMBER&key=HEX."});
     (condition.column == "record" ? record : hex) = condition.value;
   }
   const auto snapshot = backend.snapshot();
@@ -72,9 +71,8 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   const auto reader = backend.authorize(request.caller, check_access);
   if (!reader) return error_response(reader.error());
   if (!value)
-    return error_response(
-        {Reason::NOT_FOUND, "record",
-         "the ledger has no record with this key. Check the record's key, which has a form such as participant/BW."});
+    return error_response({Reason::NOT_FOUND, "record", "the ledger has no record with this key",
+                           "Check the record's key, which has a form such as participant/BW."});
   const auto bytes = from_hex(hex);
   const auto key = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
   if (!hex.empty() && !key)

@@ -81,8 +81,8 @@ Result<v1::GetEnvelopeResponse> find(runtime::Node& node, const Digest& id) {
 
 Result<v1::StateProof> prove(runtime::Node& node, const storage::Snapshot& at, const std::string& key) {
   if (at.tip().height.value == 0)
-    return fail(Reason::UNAVAILABLE, "checkpoint",
-                "no proof is available because the network has no final block yet. Try again after the first block.");
+    return fail(Reason::UNAVAILABLE, "checkpoint", "no proof is available because the network has no final block yet",
+                "Try again after the first block.");
   bool waits = true;
   const auto note = wait_for<runtime::Checkpoints::Note>("checkpoint", [&](auto on_result) {
     waits = node.checkpoints().when_covered(at.tip().log_size, std::move(on_result));

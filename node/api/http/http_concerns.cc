@@ -42,18 +42,17 @@ Result<std::vector<std::string>> parse_assessed_ids(const std::string& target) {
   std::vector<std::string> ids;
   for (const tables::Condition& condition : query.conditions) {
     if (condition.column != "number")
-      return fail(Reason::BAD_REQUEST, condition.column,
-                  "unknown parameter. Use only number, as in /v1/concerns?number=BW-0000001,BW-0000002.");
+      return fail(Reason::BAD_REQUEST, condition.column, "unknown parameter",
+                  "Use only number, as in /v1/concerns?number=BW-0000001,BW-0000002.");
     for (const auto id : absl::StrSplit(condition.value, ',')) ids.emplace_back(id);
   }
   if (ids.empty() || ids.size() > kAssessedRecordsMax)
-    return fail(Reason::BAD_REQUEST, "number",
-                "expected 1 to " + std::to_string(kAssessedRecordsMax) +
-                    " ids. Separate them with commas, as in /v1/concerns?number=BW-0000001,BW-0000002.");
+    return fail(Reason::BAD_REQUEST, "number", "expected 1 to " + std::to_string(kAssessedRecordsMax) + " ids",
+                "Separate them with commas, as in /v1/concerns?number=BW-0000001,BW-0000002.");
   for (const std::string& id : ids)
     if (is_key_of_mine_record(id) ? !is_record_id(id.substr(id.find('/') + 1)) : !is_holder_code(id))
-      return fail(Reason::BAD_REQUEST, "number",
-                  quoted_excerpt(id) + " is not the id of a certificate or a lot. Use an id such as BW-0000001.");
+      return fail(Reason::BAD_REQUEST, "number", quoted_excerpt(id) + " is not the id of a certificate or a lot",
+                  "Use an id such as BW-0000001.");
   return ids;
 }
 

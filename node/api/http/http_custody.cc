@@ -29,7 +29,7 @@ Result<std::pair<std::string, v1::CustodyEvidence>> select_from_tables(const Htt
              backend.table_connections->borrow(backend.tables(), {}, {.scope = access::AccessScope::kEverything}));
   TRY_ASSIGN(const std::string id, tables::certificate_id_of(*database, number));
   if (!at.get(ledger::key_of<v1::CertificateRecord>(id)))
-    return fail(Reason::UNAVAILABLE, "number", "the certificate was issued during this request. Try again.");
+    return fail(Reason::UNAVAILABLE, "number", "the certificate was issued during this request", "Try again.");
   tables::TableRecords records(*database);
   const auto find = [&](const auto& names, std::size_t count_max) { return records.find_reexports(names, count_max); };
   TRY_ASSIGN(auto evidence, custody::select_evidence(at, find, id));
@@ -62,8 +62,8 @@ Result<bool> wants_related_records(const ApiRequest& request) {
   for (const tables::Condition& condition : query.conditions) {
     if (condition.column != "related") continue;
     if (condition.value == "0" || condition.value == "1") return condition.value == "1";
-    return fail(Reason::BAD_REQUEST, "related",
-                "expected 0 or 1. Use related=1 to add the records that a verifier needs to find the concerns.");
+    return fail(Reason::BAD_REQUEST, "related", "expected 0 or 1",
+                "Use related=1 to add the records that a verifier needs to find the concerns.");
   }
   return false;
 }

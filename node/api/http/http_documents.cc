@@ -128,8 +128,8 @@ std::expected<std::unique_ptr<documents::Upload>, ApiResponse> begin_document_up
   if (const auto reader = authorize_for_documents(backend, request.caller, check); !reader)
     return std::unexpected(error_response(reader.error()));
   if (!bytes) {
-    ApiResponse refusal = error_response({Reason::BAD_REQUEST, "Content-Length",
-                                          "an upload must state the file's size. Send the header Content-Length."});
+    ApiResponse refusal = error_response({Reason::BAD_REQUEST, "Content-Length", "an upload must state the file's size",
+                                          "Send the header Content-Length."});
     refusal.status = 411;
     return std::unexpected(std::move(refusal));
   }
@@ -147,7 +147,7 @@ ApiResponse finish_document_upload(documents::Upload& upload) {
 
 ApiResponse upload_error_response(Error error) {
   if (error.reason == Reason::STORE_IO) {
-    runtime::log_event(runtime::Level::kWarn, "document_not_stored", {{"why", error.message}});
+    runtime::log_event(runtime::Level::kWarn, "document_not_stored", {{"why", error.message.text()}});
     error.reason = Reason::UNAVAILABLE;  // error_response() would describe STORE_IO as a fault of the tables
   }
   return error_response(error);

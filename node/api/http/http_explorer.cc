@@ -55,14 +55,14 @@ Result<ListRange> parse_list_range(std::string_view query) {
     const std::string_view name = parameter.substr(0, parameter.find('='));
     if ((name != "before" && name != "limit") || !seen.insert(name).second)
       return fail(Reason::BAD_REQUEST, "query",
-                  "this path accepts only the parameters before and limit, each at most once. Remove the others.");
+                  "this path accepts only the parameters before and limit, each at most once", "Remove the others.");
     const auto value = parse_whole_number(parameter.substr(std::min(parameter.size(), name.size() + 1)));
     if (name == "before" && !value)
-      return fail(Reason::BAD_REQUEST, "before", "the value must be a whole number. Omit it to get the newest page.");
+      return fail(Reason::BAD_REQUEST, "before", "the value must be a whole number", "Omit it to get the newest page.");
     if (name == "limit" && (!value || *value == 0 || *value > kExplorerPageMax))
       return fail(Reason::BAD_REQUEST, "limit",
-                  "the value must be a whole number from 1 to " + std::to_string(kExplorerPageMax) +
-                      ". Use the parameter before to get further pages.");
+                  "the value must be a whole number from 1 to " + std::to_string(kExplorerPageMax),
+                  "Use the parameter before to get further pages.");
     (name == "before" ? range.before : range.limit) = *value;
   }
   return range;
@@ -70,7 +70,7 @@ Result<ListRange> parse_list_range(std::string_view query) {
 
 Result<void> check_no_parameters(std::string_view query) {
   if (query.empty()) return {};
-  return fail(Reason::BAD_REQUEST, "query", "this path has no parameters. Remove the text after the question mark.");
+  return fail(Reason::BAD_REQUEST, "query", "this path has no parameters", "Remove the text after the question mark.");
 }
 
 Result<void> may_read_blocks(const access::Reader& reader) {
@@ -128,13 +128,12 @@ Result<json::object> find_block(const HttpBackend& backend, const access::Caller
   const auto digest = Digest::from_hex(name);
   const auto number = digest ? snapshot->height_of(*digest).value_or(Height{}).value : parse_whole_number(name);
   if (!number)
-    return fail(Reason::BAD_REQUEST, "block",
-                "a block is named by its height or by its digest of 64 hex digits. Use a path such as /v1/block/1.");
+    return fail(Reason::BAD_REQUEST, "block", "a block is named by its height or by its digest of 64 hex digits",
+                "Use a path such as /v1/block/1.");
   const std::uint64_t newest = snapshot->tip().height.value;
   if (*number == 0 || *number > newest)
-    return fail(Reason::NOT_FOUND, "block",
-                "this node has no such block. Heights start at 1, and the node's final height is " +
-                    std::to_string(newest) + ".");
+    return fail(Reason::NOT_FOUND, "block", "this node has no such block",
+                "Heights start at 1, and the node's final height is " + std::to_string(newest) + ".");
   return block_to_json(record_leaf_at(*snapshot, Height{*number}));
 }
 
@@ -187,13 +186,12 @@ Result<json::object> find_epoch(const HttpBackend& backend, std::string_view nam
   TRY(check_no_parameters(query));
   const auto number = parse_whole_number(name);
   if (!number)
-    return fail(Reason::BAD_REQUEST, "epoch", "an epoch is named by its number. Use a path such as /v1/epoch/1.");
+    return fail(Reason::BAD_REQUEST, "epoch", "an epoch is named by its number", "Use a path such as /v1/epoch/1.");
   const auto snapshot = backend.snapshot();
   const Epoch current = current_epoch_of(*snapshot);
   if (*number == 0 || *number > current.value)
-    return fail(Reason::NOT_FOUND, "epoch",
-                "this node has no such epoch. Epochs start at 1, and the current epoch is " +
-                    std::to_string(current.value) + ".");
+    return fail(Reason::NOT_FOUND, "epoch", "this node has no such epoch",
+                "Epochs start at 1, and the current epoch is " + std::to_string(current.value) + ".");
   return epoch_to_json(backend, *snapshot, Epoch{*number});
 }
 

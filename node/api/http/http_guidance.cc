@@ -46,8 +46,8 @@ Result<CheckRequest> parse_check_request(const tables::Query& query) {
   for (const tables::Condition& condition : query.conditions) {
     if (condition.kind != tables::Condition::Kind::kEquals ||
         std::ranges::count(query.conditions, condition.column, &tables::Condition::column) > 1)
-      return fail(Reason::BAD_REQUEST, condition.column,
-                  "a check takes one value for each parameter. Give it once, without .from or .to.");
+      return fail(Reason::BAD_REQUEST, condition.column, "a check takes one value for each parameter",
+                  "Give it once, without .from or .to.");
     if (condition.column == "number") {
       check.number = parse_typed_id(condition.value).number;
       if (check.number.empty() && !condition.value.empty())
@@ -62,34 +62,34 @@ Result<CheckRequest> parse_check_request(const tables::Query& query) {
       check.receipt_token = from_hex(condition.value).value_or("");
       if (check.receipt_token.size() != guidance::kReceiptTokenBytes)
         return fail(Reason::BAD_REQUEST, "receipt_token",
-                    "expected the 32 hex digits of the token in a receipt's QR code. Scan the code again.");
+                    "expected the 32 hex digits of the token in a receipt's QR code", "Scan the code again.");
     } else if (condition.column == "revision") {
       TRY_ASSIGN(check.revision, guidance::parse_revision(condition.value));
     } else if (condition.column == "envelope_id") {
       check.envelope_id = from_hex(condition.value).value_or("");
       if (!Digest::from_bytes(check.envelope_id))
         return fail(Reason::BAD_REQUEST, "envelope_id",
-                    "expected the 64 hex digits of the id of the envelope in the QR code. Scan the code again.");
+                    "expected the 64 hex digits of the id of the envelope in the QR code", "Scan the code again.");
     } else {
-      return fail(Reason::BAD_REQUEST, condition.column,
-                  "unknown parameter. Use only number, carats, revision, envelope_id and receipt_token, as in "
+      return fail(Reason::BAD_REQUEST, condition.column, "unknown parameter",
+                  "Use only number, carats, revision, envelope_id and receipt_token, as in "
                   "/v1/check?number=BW-0000001&carats=490.00.");
     }
   }
   if (check.number.empty())
-    return fail(Reason::BAD_REQUEST, "number",
-                "the certificate number is missing. Add a parameter such as number=BW-0000001.");
+    return fail(Reason::BAD_REQUEST, "number", "the certificate number is missing",
+                "Add a parameter such as number=BW-0000001.");
   if (!check.envelope_id.empty() && !check.revision)
-    return fail(Reason::BAD_REQUEST, "revision",
-                "envelope_id needs the revision of the signed event. Add it, as in revision=1 for cert.issue.");
+    return fail(Reason::BAD_REQUEST, "revision", "envelope_id needs the revision of the signed event",
+                "Add it, as in revision=1 for cert.issue.");
   return check;
 }
 
 /// Reads the envelope with this id from the node's log. Fails with UNAVAILABLE if it is missing or unreadable.
 Result<v1::Envelope> logged_envelope(const storage::Snapshot& snapshot, const Digest& id) {
   const auto unreadable =
-      fail(Reason::UNAVAILABLE, "carats",
-           "this node cannot read the certificate's earlier weights from its log. Try another node.");
+      fail(Reason::UNAVAILABLE, "carats", "this node cannot read the certificate's earlier weights from its log",
+           "Try another node.");
   const auto location = snapshot.find_envelope(id);
   if (!location) return unreadable;
   const auto leaves = snapshot.leaves(location->index, 1, kEnvelopeBytesMax);

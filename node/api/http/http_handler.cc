@@ -35,6 +35,7 @@
 #include "proto/log/checkpoint.h"
 #include "proto/log/tile_path.h"
 #include "proto/messages/strict.h"
+#include "proto/text/error_json.h"
 
 namespace kimberlite::api {
 namespace {
@@ -93,7 +94,7 @@ ApiResponse handle_tile(const HttpBackend& backend, const ApiRequest& request) {
     return text_response(400, "invalid tile path: expected /tile/<L>/<N>[.p/<W>] or /tile/entries/<N>[.p/<W>]");
   if (tile->entries) {
     if (const auto reader = backend.authorize(request.caller, access::may_read_log); !reader)
-      return text_response(status_of(reader.error().reason), reader.error().message);
+      return text_response(status_of(reader.error().reason), reader.error().message.text());
   }
   const auto snapshot = backend.snapshot();
   if (!tile_exists(*tile, snapshot->tip().log_size)) {
@@ -272,10 +273,9 @@ ApiResponse json_response(const boost::json::object& object) {
 ApiResponse error_response(const Error& error) {
   const bool rebuilding = error.reason == Reason::STORE_IO || error.reason == Reason::STORE_CORRUPT;
   // Storage errors contain file paths, which must not be shown to clients.
-  const std::string field = rebuilding ? "tables" : printable(error.field);
-  const std::string message =
-      rebuilding ? "the node is rebuilding its query tables. Try again in a minute." : printable(error.message);
-  boost::json::object object{{"reason", reason_name(error.reason)}, {"field", field}, {"message", message}};
+  boost::json::object object = error_to_json(
+      rebuilding ? Error{error.reason, "tables", "the node is rebuilding its query tables", "Try again in a minute."}
+                 : error);
   object["refusal"] = boost::json::object(object);
   return {status_of(error.reason), kJson, kCacheRevalidate, false, boost::json::serialize(object) + "\n"};
 }

@@ -80,8 +80,8 @@ bool is_for_members(const storage::Snapshot& snapshot);
 ApiResponse text_response(unsigned status, std::string sentence);
 /// Returns `object` as a successful JSON response that caches must revalidate.
 ApiResponse json_response(const boost::json::object& object);
-/// Returns `error` as a JSON response with the keys "reason", "field" and "message". The same three keys are repeated
-/// in a nested "refusal" object, so that clients find them in the same place in every kind of rejection.
+/// Returns `error` as a JSON response with the keys of error_to_json(). The same keys are repeated in a nested
+/// "refusal" object, so that clients find them in the same place in every kind of rejection.
 ApiResponse error_response(const Error& error);
 
 }  // namespace kimberlite::api

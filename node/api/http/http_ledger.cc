@@ -21,10 +21,10 @@
 #include "node/tables/query.h"
 #include "proto/base/encoding.h"
 #include "proto/base/json_object.h"
-#include "proto/base/printable.h"
 #include "proto/base/stale_node.h"
 #include "proto/messages/envelope.h"
 #include "proto/messages/strict.h"
+#include "proto/text/error_json.h"
 #include "proto/text/message_json.h"
 #include "proto/text/record_json.h"
 #include "proto/text/schema_json.h"
@@ -56,9 +56,8 @@ Result<bool> wants_422_for_refusal(const std::string& target) {
   if (query.conditions.empty()) return false;
   const auto& [name, value, kind] = query.conditions.front();
   if (name == "refused" && (value == "200" || value == "422")) return value == "422";
-  return fail(Reason::BAD_REQUEST, "refused",
-              "expected refused=200 or refused=422. This parameter selects the HTTP status that the node returns for a "
-              "rejected envelope.");
+  return fail(Reason::BAD_REQUEST, "refused", "expected refused=200 or refused=422",
+              "This parameter selects the HTTP status that the node returns for a rejected envelope.");
 }
 
 /// Decodes the signed envelopes in a body of the form {"envelopes": [BASE64, ...]}.
@@ -188,9 +187,7 @@ ApiResponse handle_dry_run(const HttpBackend& backend, const ApiRequest& request
     if (!status->progressing()) return error_response(stale_node_error(status->why()));
     const ledger::Refusal refusal =
         access::redacted_refusal(*snapshot, snapshot->tip().block_time_ms, **envelope, applied.error());
-    json::object result{{"reason", reason_name(refusal.reason)},
-                        {"field", printable(refusal.field)},
-                        {"message", printable(refusal.message)}};
+    json::object result = error_to_json({refusal.reason, refusal.field, refusal.message});
     result["refusal"] = json::object(result);
     result["accepted"] = false;
     return json_response(result);

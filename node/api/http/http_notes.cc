@@ -56,7 +56,7 @@ Result<Note> read_note(const json::object& posted) {
     return fail(Reason::TEXT_TOO_LONG, "text",
                 "the text of a note may have at most " + std::to_string(kNoteBytesMax) + " bytes");
   if (note.text.empty() && note.picture.empty())
-    return fail(Reason::MISSING_FIELD, "text", "a note must have a text or a picture. Provide at least one of them.");
+    return fail(Reason::MISSING_FIELD, "text", "a note must have a text or a picture", "Provide at least one of them.");
   const auto picture = from_base64(note.picture);
   if (!picture || (!picture->empty() && !picture->starts_with(kJpeg)))
     return fail(Reason::BAD_REQUEST, "picture", "expected a JPEG file in base64");
@@ -114,10 +114,10 @@ Result<json::object> apply_notes_request(const HttpBackend& backend, office::Sto
 
 ApiResponse handle_notes(const HttpBackend& backend, const ApiRequest& request) {
   const auto reader = backend.authorize(request.caller, [](const access::Reader& who) {
-    return who.is_local && who.key ? Result<void>()
-                                   : fail(Reason::NOT_A_PARTICIPANT, "notes",
-                                          "notes are private to the participant that runs this node. Use the key of an "
-                                          "office of that participant, or connect to your own node.");
+    return who.is_local && who.key
+               ? Result<void>()
+               : fail(Reason::NOT_A_PARTICIPANT, "notes", "notes are private to the participant that runs this node",
+                      "Use the key of an office of that participant, or connect to your own node.");
   });
   if (!reader) return error_response(reader.error());
   json::object response;

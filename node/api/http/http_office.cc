@@ -20,8 +20,8 @@ namespace {
 Result<office::User> admit_to_enrolment(const ApiRequest& request) {
   static CheckRateLimiter rate_limiter;
   if (rate_limiter.try_acquire(client_address(request.caller.address, request.forwarded_for))) return office::User{};
-  return fail(Reason::OVERLOADED, "token",
-              "your address has sent too many enrolment requests. Wait a minute, and open the link again.");
+  return fail(Reason::OVERLOADED, "token", "your address has sent too many enrolment requests",
+              "Wait a minute, and open the link again.");
 }
 
 Result<office::User> admit_to_records(const HttpBackend& backend, const ApiRequest& request, std::string_view target) {
@@ -75,7 +75,7 @@ Result<boost::json::object> apply_activity_search(const HttpBackend& backend, co
   TRY_ASSIGN(const bool is_current, user.administers() ? backend.activity->flush() : true);
   if (is_current) return apply_office_request(backend, request);
   return fail(Reason::UNAVAILABLE, "activity",
-              "the node is still adding the ledger's earlier events to the activity log. Try again in a minute.");
+              "the node is still adding the ledger's earlier events to the activity log", "Try again in a minute.");
 }
 
 ApiResponse office_response(const Result<boost::json::object>& result) {

@@ -48,11 +48,11 @@ std::optional<ApiResponse> check_register_upload(const HttpBackend& backend, con
   if (!reader) return error_response(reader.error());
   if (reader->is_local) return std::nullopt;
   const std::string name = participant_name(*backend.snapshot(), backend.participant);
-  ApiResponse response = error_response(
-      {Reason::WRONG_PARTY, "participant",
-       "this node belongs to " + name +
-           ", and accepts registers (spreadsheets of certificates) only from that participant's offices. Open the "
-           "web console of your own node, or run `kimberlite console`."});
+  ApiResponse response =
+      error_response({Reason::WRONG_PARTY, "participant",
+                      "this node belongs to " + name +
+                          ", and accepts registers (spreadsheets of certificates) only from that participant's offices",
+                      "Open the web console of your own node, or run `kimberlite console`."});
   response.status = kForbidden;
   return response;
 }

@@ -45,9 +45,8 @@ class BeastServer final : public HttpServer {
   Result<void> listen(const std::string& listen) {
     TRY_ASSIGN(const auto address, parse_host_port(listen, "listen_http"));
     const auto refuse = [&](const error_code& error) {
-      return fail(Reason::BAD_CONFIGURATION, "listen_http",
-                  "cannot listen on " + listen + ": " + error.message() +
-                      ". Check the setting listen.http, and that no other process uses the port.");
+      return fail(Reason::BAD_CONFIGURATION, "listen_http", "cannot listen on " + listen + ": " + error.message(),
+                  "Check the setting listen.http, and that no other process uses the port.");
     };
     error_code error;
     tcp::resolver resolver(context_);

@@ -61,8 +61,8 @@ struct TableDownload {
 
 Result<std::string> next_csv_chunk(TableDownload& file) {
   if (steady_clock::now() > file.deadline)
-    return fail(Reason::OVERLOADED, "tables",
-                "the download exceeded its time limit. Add conditions to request fewer rows.");
+    return fail(Reason::OVERLOADED, "tables", "the download exceeded its time limit",
+                "Add conditions to request fewer rows.");
   TRY_ASSIGN(auto result, file.rows->next(kChunkRows));
   if (file.companies) TRY(file.companies->add_to(result));
   return file.csv.rows(result);
@@ -158,8 +158,8 @@ Result<ApiResponse> feed_of(const HttpBackend& backend, tables::Database& databa
   TRY_ASSIGN(auto result, rows.next(kFeedDutiesMax));
   if (result.more)
     return fail(Reason::BAD_REQUEST, "participant",
-                "a feed can have at most " + std::to_string(kFeedDutiesMax) +
-                    " duties. Add a condition such as participant=BW.");
+                "a feed can have at most " + std::to_string(kFeedDutiesMax) + " duties",
+                "Add a condition such as participant=BW.");
   TRY_ASSIGN(const TimeMs began, ledger_start(database));
   TRY_ASSIGN(auto duties, dated_duties(database, result, began));
   const auto snapshot = backend.snapshot();
@@ -355,12 +355,11 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
   const auto query = tables::parse_query(std::string_view(request.target).substr(kApiPrefix.size()));
   if (!query) return error_response(query.error());
   if (query->format == Format::kAtom && query->table != "today")
-    return error_response({Reason::BAD_REQUEST, "format",
-                           "only the table \"today\" is available as an Atom feed. Request /v1/today?format=atom, or "
-                           "choose another format."});
+    return error_response({Reason::BAD_REQUEST, "format", "only the table \"today\" is available as an Atom feed",
+                           "Request /v1/today?format=atom, or choose another format."});
   if (query->format == Format::kAtom && query->sums)
     return error_response(
-        {Reason::BAD_REQUEST, "sums", "a feed lists duties, not totals. Remove sums, or choose another format."});
+        {Reason::BAD_REQUEST, "sums", "a feed lists duties, not totals", "Remove sums, or choose another format."});
   const auto check_access = [&](const access::Reader& reader) { return tables::may_query(reader, *query); };
   const auto reader = backend.authorize(request.caller, check_access);
   if (!reader) return error_response(reader.error());
@@ -370,8 +369,8 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
   if (is_outsider && query->table == tables::kCheck &&
       !rate_limiter.try_acquire(client_address(request.caller.address, request.forwarded_for)))
     return error_response({Reason::OVERLOADED, "number",
-                           "your address has exceeded the rate limit for certificate checks. Wait a few seconds, or "
-                           "sign in with a key."});
+                           "your address has exceeded the rate limit for certificate checks",
+                           "Wait a few seconds, or sign in with a key."});
   if (query->table == tables::kCheck && query->format != Format::kXlsx) return handle_check(backend, *reader, *query);
   ApiResponse response = run_after_waiting(backend, *reader, *query, request.table_wait_ms);
   // The conditions are not logged, because they can hold a price or a name.

@@ -25,9 +25,8 @@ Result<void> parse_draft_parameters(const std::string& target, guidance::TradeDr
     else if (condition.column == "disclose" && (condition.value == "true" || condition.value == "false"))
       draft.discloses_thin_totals = condition.value == "true";
     else
-      return fail(Reason::BAD_REQUEST, condition.column,
-                  "unknown parameter or value. Use only period and disclose, as in "
-                  "/v1/trade-draft?period=2007Q1&disclose=true.");
+      return fail(Reason::BAD_REQUEST, condition.column, "unknown parameter or value",
+                  "Use only period and disclose, as in /v1/trade-draft?period=2007Q1&disclose=true.");
   return {};
 }
 

@@ -44,8 +44,8 @@ ApiResponse handle_opening(const HttpBackend& backend, const ApiRequest& request
   const auto snapshot = backend.snapshot();
   if (!guidance::has_confidential_values(*snapshot))
     return error_response({Reason::NOT_CONFIDENTIAL, "number",
-                           "the values on this network are plaintext, so there is nothing to decrypt. Read the "
-                           "certificate at /v1/record/certificate/NUMBER."});
+                           "the values on this network are plaintext, so there is nothing to decrypt",
+                           "Read the certificate at /v1/record/certificate/NUMBER."});
   std::vector<v1::CertificateRecord> found;
   const auto check_access = [&](const access::Reader& reader) -> Result<void> {
     found = certificates_to_open(backend, *snapshot, reader, number);
@@ -63,12 +63,12 @@ ApiResponse handle_opening(const HttpBackend& backend, const ApiRequest& request
   if (opens_corrections && guidance::is_certificate_correction_id(number)) {
     if (const auto correction = ledger::Transaction(*snapshot).find<v1::CorrectionRecord>(number))
       return respond(correction->after().certificate(), {*correction});
-    return error_response(
-        {Reason::NOT_FOUND, "number", "the ledger has no correction with this id. Give an id such as BW-0002601-C1."});
+    return error_response({Reason::NOT_FOUND, "number", "the ledger has no correction with this id",
+                           "Give an id such as BW-0002601-C1."});
   }
   if (found.empty())
-    return error_response({Reason::NOT_FOUND, "number",
-                           "the ledger has no certificate with this number. Give a number such as BW-0002601."});
+    return error_response({Reason::NOT_FOUND, "number", "the ledger has no certificate with this number",
+                           "Give a number such as BW-0002601."});
   if (found.size() > 1) {
     std::vector<std::string> ids;
     for (const v1::CertificateRecord& certificate : found) ids.push_back(certificate.number());

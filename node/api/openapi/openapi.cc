@@ -352,10 +352,11 @@ Result<void> check_documented_parameters(std::string_view target) {
     constexpr std::string_view kIgnored[] = {"_", "format", "limit", "offset", "order", "wait_for"};
     if (std::ranges::count(known, name) + std::ranges::count(kIgnored, name) == 0)
       return fail(Reason::BAD_REQUEST, name,
-                  known.empty() ? std::string("this path has no parameters. Remove the text after the question mark.")
-                                : "unknown parameter. Use only these: " + absl::StrJoin(known, ", ") + ".");
+                  known.empty()
+                      ? Explanation("this path has no parameters", "Remove the text after the question mark.")
+                      : Explanation("unknown parameter", "Use only these: " + absl::StrJoin(known, ", ") + "."));
     if (!seen.insert(name).second)
-      return fail(Reason::BAD_REQUEST, name, "the parameter occurs more than once. Give it only once.");
+      return fail(Reason::BAD_REQUEST, name, "the parameter occurs more than once", "Give it only once.");
   }
   return {};
 }

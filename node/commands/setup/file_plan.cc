@@ -48,14 +48,14 @@ Result<std::string> current_text(const Request& request) {
 
 Result<GenesisDocument> read_genesis_in(const fs::path& file) {
   if (!is_taken(file))
-    return fail(Reason::NOT_FOUND, file.string(),
-                "the home folder has no genesis document. Put it there, or name your home folder with --home.");
+    return fail(Reason::NOT_FOUND, file.string(), "the home folder has no genesis document",
+                "Put it there, or name your home folder with --home.");
   TRY_ASSIGN(const auto bytes, read_file(file));
   auto genesis = parse_genesis_file(bytes);
   if (genesis) return genesis;
-  return fail(
-      genesis.error().reason, file.string(),
-      "this is not a valid genesis document, so get it again from a participant. " + genesis.error().without_remedy());
+  return fail(genesis.error().reason, file.string(),
+              "this is not a valid genesis document, so get it again from a participant",
+              genesis.error().without_remedy());
 }
 
 Result<GenesisDocument> choose_genesis(const Request& request, const runtime::Configuration& configuration) {
@@ -65,8 +65,8 @@ Result<GenesisDocument> choose_genesis(const Request& request, const runtime::Co
     TRY_ASSIGN(auto first, read_genesis_in(given));
     const std::string warning = genesis_layout_warning(first);
     if (warning.empty()) return first;
-    return fail(Reason::BAD_REQUEST, given.string(),
-                warning + " If the network really has this copy's fingerprint, copy it to " +
+    return fail(Reason::BAD_REQUEST, given.string(), "the genesis document may have been altered",
+                "Check it, because " + warning + " If the network really has this copy's fingerprint, copy it to " +
                     configuration.genesis_file.string() + " yourself, and run the command again.");
   }
   TRY_ASSIGN(auto genesis, is_installed ? read_genesis_in(configuration.genesis_file) : request.backup->genesis());
@@ -75,12 +75,11 @@ Result<GenesisDocument> choose_genesis(const Request& request, const runtime::Co
   if (copy.chain_id == genesis.chain_id) return genesis;
   const bool differs_in_layout = genesis_in_layout_of(copy, genesis.chain_id.hex()).has_value();
   return fail(Reason::STORE_OTHER_NETWORK, given.string(),
-              absl::StrCat(
-                  "this genesis document differs from ",
-                  is_installed ? configuration.genesis_file.string() : "that of the backup",
-                  differs_in_layout ? " in its line ends" : "",
-                  ", and a node cannot change its network. Compare their fingerprints with `kimberlite network check`. "
-                  "Delete this one if it is wrong, or else see \"Start again\" in manual/operations/setup.md."));
+              absl::StrCat("this genesis document differs from ",
+                           is_installed ? configuration.genesis_file.string() : "that of the backup",
+                           differs_in_layout ? " in its line ends" : "", ", and a node cannot change its network"),
+              "Compare their fingerprints with `kimberlite network check`. Delete this one if it is wrong, or else see "
+              "\"Start again\" in manual/operations/setup.md.");
 }
 
 /// Listens where the genesis document tells the peers to connect.
@@ -100,9 +99,10 @@ Result<Plan> begin_plan(const Request& request) {
                                      ? runtime::read_configuration(request.file)
                                      : runtime::parse_configuration(text, request.file.parent_path()));
   if (configuration.participant != request.participant)
-    return fail(Reason::BAD_REQUEST, request.file.string(),
-                "this configuration is for the node of " + configuration.participant + ", not of " +
-                    request.participant + ". Check the participant code, or correct node.participant.");
+    return fail(
+        Reason::BAD_REQUEST, request.file.string(),
+        "this configuration is for the node of " + configuration.participant + ", not of " + request.participant,
+        "Check the participant code, or correct node.participant.");
   TRY_ASSIGN(auto genesis, choose_genesis(request, configuration));
   Plan plan{std::move(text), std::move(configuration), std::move(genesis)};
   if (!is_taken(request.file) && !request.backup) TRY(adopt_founding_address(request, plan));
@@ -210,8 +210,8 @@ Result<Plan> plan_restoration(const Request& request) {
                           TRY_ASSIGN(const auto restored, restore_and_report(contents, request.file, node));
                           auto whole = check_undamaged(contents, restored.damaged);
                           if (!whole)
-                            whole.error().message +=
-                                " Then run `kimberlited setup " + request.participant + "` without --restore.";
+                            whole.error().message.add_remedy("Then run `kimberlited setup " + request.participant +
+                                                             "` without --restore.");
                           return whole;
                         }});
   plan.awaits_restore = true;

@@ -48,13 +48,12 @@ Result<void> destroy_file(const fs::path& file) {
 Result<void> plan_destruction(const fs::path& copy, Plan& plan) {
   // The target of a link may be the key of a running node.
   if (std::error_code ignored; fs::is_symlink(copy, ignored))
-    return fail(Reason::BAD_REQUEST, copy.string(),
-                "the node must have the only copy of its key, but this is a link. If no other node has used the key, "
-                "move the file itself here.");
+    return fail(Reason::BAD_REQUEST, copy.string(), "the node must have the only copy of its key, but this is a link",
+                "If no other node has used the key, move the file itself here.");
   if (::access(copy.c_str(), W_OK) != 0 || ::access(copy.parent_path().c_str(), W_OK) != 0)
     return fail(Reason::BAD_REQUEST, copy.string(),
-                "the node must have the only copy of its key, but this one cannot be deleted. Make the file and its "
-                "folder writable.");
+                "the node must have the only copy of its key, but this one cannot be deleted",
+                "Make the file and its folder writable.");
   plan.steps.push_back({"destroy " + copy.string() + ", because a node key must never run on two machines",
                         [copy] { return destroy_file(copy); }});
   return {};
@@ -68,8 +67,8 @@ Result<bool> is_founding_key(const fs::path& file, const Plan& plan) {
   const std::string& owner = plan.genesis.validators[*index].participant;
   if (owner == plan.configuration.participant) return true;
   return fail(Reason::UNKNOWN_KEY, file.string(),
-              "this node key belongs to " + owner + ", not to " + plan.configuration.participant +
-                  ". Check the participant code and the file.");
+              "this node key belongs to " + owner + ", not to " + plan.configuration.participant,
+              "Check the participant code and the file.");
 }
 
 Result<void> plan_leftover_key(const fs::path& offered, Plan& plan) {
@@ -90,16 +89,14 @@ Result<void> check_offered_key(const fs::path& offered, bool is_founder, const P
   if (is_founder) return {};
   if (std::ranges::any_of(plan.genesis.validators.all(),
                           [&code](const Validator& one) { return one.participant == code; }))
-    return fail(Reason::UNKNOWN_KEY, offered.string(),
-                "the genesis document has another node key for " + code +
-                    ". Use the key of the offer from which it was made. If that key is lost, add --new-key.");
+    return fail(Reason::UNKNOWN_KEY, offered.string(), "the genesis document has another node key for " + code,
+                "Use the key of the offer from which it was made. If that key is lost, add --new-key.");
   TRY_ASSIGN(const auto names, backup::files_below(offered.parent_path()));
   for (const fs::path& name : names)
     if (name != offered.filename() && have_same_content(offered, offered.parent_path() / name))
       return fail(Reason::BAD_REQUEST, offered.string(),
-                  "this is the same key as " + name.string() +
-                      ", but a node key must have no other use and no copy. Use only the node key of your offer, or "
-                      "add --new-key.");
+                  "this is the same key as " + name.string() + ", but a node key must have no other use and no copy",
+                  "Use only the node key of your offer, or add --new-key.");
   return {};
 }
 
@@ -117,14 +114,14 @@ void plan_new_key(Plan& plan) {
 
 Result<void> plan_offered_key(const fs::path& offered, bool has_store, Plan& plan) {
   if (has_store)
-    return fail(
-        Reason::BAD_REQUEST, plan.configuration.key_file.string(),
-        "this machine has a node's data, but not its key. Add --new-key to keep the data and create another key.");
+    return fail(Reason::BAD_REQUEST, plan.configuration.key_file.string(),
+                "this machine has a node's data, but not its key",
+                "Add --new-key to keep the data and create another key.");
   if (!is_taken(offered))
     return fail(Reason::NOT_FOUND, offered.string(),
-                "the home folder has no node key of " + plan.configuration.participant +
-                    ". To found or join a network, put the key of your offer there. To replace a node, add --restore "
-                    "BACKUP, or --new-key if there is no backup.");
+                "the home folder has no node key of " + plan.configuration.participant,
+                "To found or join a network, put the key of your offer there. To replace a node, add --restore BACKUP, "
+                "or --new-key if there is no backup.");
   plan.copy_secret(offered, plan.configuration.key_file);
   return plan_destruction(offered, plan);
 }
@@ -209,7 +206,7 @@ Result<void> plan_backup_keys(const Request& request, Plan& plan) {
   const auto steps_before = plan.steps.size();
   auto recipients = is_taken(installed) ? backup::read_recipients(installed) : choose_recipients(request, plan);
   if (!recipients && recipients.error().reason == Reason::STORE_IO && !is_taken(installed) && !is_taken(given))
-    recipients.error().message += " Put the public keys for new backups in " + given.string() + ".";
+    recipients.error().message.add_remedy("Put the public keys for new backups in " + given.string() + ".");
   TRY(recipients);
   if (const fs::path identity = request.home / kIdentityName; plan.steps.size() > steps_before || is_taken(identity))
     plan.notes.push_back(

@@ -34,9 +34,9 @@ Result<void> systemctl(std::vector<std::string> arguments) {
                                           .output = STDERR_FILENO,
                                           .error = STDERR_FILENO});
   if (child && exits_successfully(*child)) return {};
-  return fail(Reason::UNAVAILABLE, arguments.back(),
-              "`" + absl::StrJoin(arguments, " ") + "` failed. Read the reason above or with `journalctl -u " +
-                  arguments.back() + "`, fix it, and run this command again.");
+  return fail(
+      Reason::UNAVAILABLE, arguments.back(), "`" + absl::StrJoin(arguments, " ") + "` failed",
+      "Read the reason above or with `journalctl -u " + arguments.back() + "`, fix it, and run this command again.");
 }
 
 bool unit_is(const std::string& state, const std::string& unit) {
@@ -64,9 +64,8 @@ Result<void> start_node(const runtime::Configuration& node, bool has_new_key) {
   });
   if (runtime::is_downloading_snapshot(node)) return {};
   if (!is_serving(node))
-    return fail(Reason::UNAVAILABLE, kNodeUnit,
-                "the node has not started. Read the reason with `journalctl -u kimberlited -p warning`, fix it, and "
-                "run this command again.");
+    return fail(Reason::UNAVAILABLE, kNodeUnit, "the node has not started",
+                "Read the reason with `journalctl -u kimberlited -p warning`, fix it, and run this command again.");
   wait_at_most(kReadyWaitMax, [&] {
     return has_new_key || fetch_from_node(node, "/readyz").status == boost::beast::http::status::ok;
   });
@@ -77,10 +76,11 @@ Result<void> start_node(const runtime::Configuration& node, bool has_new_key) {
 
 Result<bool> uses_service(const std::filesystem::path& configuration_file) {
   if (configuration_file != kPackagedConfiguration || !find_program("systemctl")) return false;
-  if (::geteuid() == 0 && package_account()) return true;
+  const bool is_root = ::geteuid() == 0;
+  if (is_root && package_account()) return true;
   return fail(Reason::BAD_REQUEST, "--config",
-              std::string(::geteuid() == 0 ? "the service needs the account kimberlite. Install the package"
-                                           : "only root can set up the service. Run the command as root") +
+              is_root ? "the service needs the account kimberlite" : "only root can set up the service",
+              std::string(is_root ? "Install the package" : "Run the command as root") +
                   ", or name another configuration file for a node without a service.");
 }
 

@@ -33,9 +33,8 @@ Result<std::string> with_setting(const std::string& text, std::string_view key, 
   const std::string name(key.substr(section.size() + 1));
   const std::string assignment = name + " = " + toml_string(value);
   const auto refuse = [&] {
-    return fail(Reason::BAD_CONFIGURATION, std::string(key),
-                "the command cannot edit a configuration with this layout. Write `" + assignment + "` under [" +
-                    section + "] yourself, and run it again.");
+    return fail(Reason::BAD_CONFIGURATION, std::string(key), "the command cannot edit a configuration with this layout",
+                "Write `" + assignment + "` under [" + section + "] yourself, and run it again.");
   };
   auto wanted = parse_toml(text);
   if (!wanted) return refuse();

@@ -41,8 +41,8 @@ Result<backup::Backup> open_own_backup(const SetupArguments& arguments) {
   if (contents.is_locked()) return backup::identity_required(arguments.backup_folder);
   if (contents.manifest().participant == arguments.participant) return contents;
   return fail(Reason::BAD_REQUEST, "--restore",
-              "this is a backup of " + contents.manifest().participant + ", not of " + arguments.participant +
-                  ". Check the folder and the participant code.");
+              "this is a backup of " + contents.manifest().participant + ", not of " + arguments.participant,
+              "Check the folder and the participant code.");
 }
 
 Result<Request> request_of(const SetupArguments& arguments) {

@@ -28,7 +28,7 @@ Result<void> SetupLock::add(const std::filesystem::path& folder) {
       other.l_type == F_UNLCK)
     return {};
   return fail(Reason::BAD_REQUEST, std::filesystem::canonical(folder, ignored).string(),
-              "another setup is using this folder. Wait until it has ended, and run the command again.");
+              "another setup is using this folder", "Wait until it has ended, and run the command again.");
 }
 
 }  // namespace kimberlite::setup

@@ -101,22 +101,23 @@ std::string host_for_clients(const api::TlsPair& pair, const runtime::Configurat
 Result<void> check_certificate(const api::TlsPair& pair, const fs::path& file,
                                const runtime::Configuration& configuration) {
   if (pair.expiry < runtime::wall_now_ms())
-    return fail(Reason::BAD_CONFIGURATION, file.string(),
-                "the certificate expired at " + format_time(pair.expiry) + ". Put a valid one in the home folder.");
+    return fail(Reason::BAD_CONFIGURATION, file.string(), "the certificate expired at " + format_time(pair.expiry),
+                "Put a valid one in the home folder.");
   const std::string host = host_for_clients(pair, configuration);
   if (is_behind_proxy(configuration) || (!host.empty() && covers_host(pair, host))) return {};
   return fail(Reason::BAD_CONFIGURATION, file.string(),
               absl::StrCat("the certificate's alternative names ",
-                           host.empty() ? "have no single host name" : "do not include " + host,
-                           ". Name a host that they cover with --public-address https://HOST:",
+                           host.empty() ? "have no single host name" : "do not include " + host),
+              absl::StrCat("Name a host that they cover with --public-address https://HOST:",
                            listener(configuration.listen_http).port, ", or use another certificate."));
 }
 
 /// Replaces the advice in an error of load_tls_pair(), which is about the node's settings.
 Error with_home_advice(Error error) {
-  error.message = error.message.substr(0, error.message.find(" Set tls.")) +
-                  " The home folder needs the certificate chain in tls.pem, and its key without a passphrase in "
-                  "tls.key, both in PEM format.";
+  error.message =
+      Explanation(error.message.cause(),
+                  "The home folder needs the certificate chain in tls.pem, and its key without a passphrase in "
+                  "tls.key, both in PEM format.");
   return error;
 }
 

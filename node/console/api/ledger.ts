@@ -5,6 +5,7 @@ import {translate, translateRefusal} from '../words/words';
 
 import {BoundedQuery, Query, SmallTable} from './bounded_queries';
 import {nowMs, syncClock} from './clock';
+import {Explanation, explanationOf} from './explanation';
 
 export type Row = Record<string, string|number|undefined>;
 export type {Query};
@@ -22,7 +23,9 @@ export interface Table {
 /// An error with the node's reason code and the offending field. `isFailure` is true if the node did not respond or
 /// could not process the request, so that the error says nothing about the requested data.
 export class Refusal extends Error {
-  constructor(readonly reason: string, readonly field: string, message: string, readonly isFailure = false) {
+  constructor(
+      readonly reason: string, readonly field: string, message: string, readonly isFailure = false,
+      readonly explanation: Explanation = {}) {
     super(message);
   }
 }
@@ -41,13 +44,14 @@ export interface RefusalJson {
   reason: string;
   field: string;
   message: string;
+  explanation?: Explanation;
 }
 /// Returns the localised message for a refusal, or an empty string if there is none.
 export function refusalMessage(refused: RefusalJson|undefined): string {
   return refused ? translateRefusal(refused.reason, refused.message) : '';
 }
 export function refusalFrom(refused: RefusalJson): Refusal {
-  return new Refusal(refused.reason, refused.field, refusalMessage(refused));
+  return new Refusal(refused.reason, refused.field, refusalMessage(refused), false, explanationOf(refused));
 }
 
 export interface Status {
@@ -311,8 +315,11 @@ function cacheOf(path: string): RequestCache {
   return /^\/(v1\/|tile\/\d)/.test(path) ? 'no-store' : 'default';
 }
 
+/// No response came from the node itself, so the request may or may not have taken effect.
+export class NoResponse extends Refusal {}
+
 export function noResponse(): Refusal {
-  return new Refusal('UNAVAILABLE', '', translate('no_answer'), true);
+  return new NoResponse('UNAVAILABLE', '', translate('no_answer'), true);
 }
 
 /// Parses the bytes as JSON. Returns undefined if they are invalid or truncated.
@@ -377,7 +384,8 @@ export function refusalOf(status: number, content: Json|undefined, headers: Head
   // A response without a reason comes from a proxy, except when the node denies access to the log's tiles.
   const isFailure =
       status >= 500 || (!error['reason'] && status !== 403) || ['OVERLOADED', 'PASS_REFUSED'].includes(reason);
-  return new Refusal(reason, String(error['field'] ?? ''), message, isFailure);
+  const kind = forbidden || error['message'] ? Refusal : NoResponse;
+  return new kind(reason, String(error['field'] ?? ''), message, isFailure, explanationOf(error));
 }
 
 /// Returns true if the node did not respond or was not ready, so that the same request may succeed later.

@@ -1,5 +1,6 @@
 // The advice when the ledger refuses to record a printed certificate. A reason's usual advice is meant for the office
 // that issues a certificate and can change it. The importer can only check its typing, and must never alter the copy.
+import {explanationOf} from '../api/explanation';
 import {RefusalJson} from '../api/ledger';
 import {TextKey, translate} from '../words/words';
 
@@ -32,8 +33,8 @@ const faults: Partial<Record<string, TextKey>> = {
 };
 
 /// Returns the field with which the ledger would accept the refused entry, if the refusal names one.
-export function wantedCause({message}: RefusalJson): CauseField|undefined {
-  return causeFields.find((name) => message.includes(`(${name})`));
+export function wantedCause(refusal: RefusalJson): CauseField|undefined {
+  return causeFields.find((name) => name === explanationOf(refusal).field);
 }
 
 function faultOf({reason, field}: RefusalJson): TextKey|undefined {

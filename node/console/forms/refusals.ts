@@ -1,5 +1,6 @@
 // Places the ledger's refusal of an event at the form field that caused it.
 import {choicePage, OfferKind} from '../api/corrections';
+import {explanationOf} from '../api/explanation';
 import {Ledger, Refusal, RefusalJson, refusalMessage} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {EventKind, Fields, Schema} from '../proof/wire';
@@ -23,23 +24,22 @@ export function jsonPath(schema: Schema, kind: EventKind, path: string): string 
 
 /// A refusal in which the rules name a correction. `address` is the page of that correction.
 class CorrectableRefusal extends Refusal {
-  constructor({reason, field, message}: Refusal, readonly address: string) {
-    super(reason, field, message);
+  constructor({reason, field, message, explanation}: Refusal, readonly address: string) {
+    super(reason, field, message, false, explanation);
   }
 }
 
-/// Matches the form in which the rules name a correction. The command line replaces it with a command.
-const namedCorrection = / \(event correct\.(\w+)[^)]*\)/g;
-const formsByVerb: Partial<Record<string, OfferKind>> = {
-  certificate: 'details',
-  note: 'details',
-  undo: 'undo',
-  cancel: 'cancel',
-  receipt: 'receipt',
-  trader: 'trader'
+const formsByCorrection: Partial<Record<string, OfferKind>> = {
+  'correct.certificate': 'details',
+  'correct.note': 'details',
+  'correct.undo': 'undo',
+  'correct.cancel': 'cancel',
+  'correct.receipt': 'receipt',
+  'correct.trader': 'trader'
 };
 
-export const withoutEventNames = (message: string) => message.replace(namedCorrection, '');
+/// Removes the names of corrections from a message for display, because the console offers a link instead.
+export const withoutEventNames = (message: string) => message.replace(/ \(event correct\.[^)]*\)/g, '');
 
 /// Returns the state key of the record that stands in an event's way, if the event names it.
 function obstacleOf({reason}: Refusal, field: string, kind: EventKind, event: Fields): string|undefined {
@@ -68,7 +68,7 @@ export function correctionAdvice(reason: string, field: string): string|undefine
 function eventAdvice(name: string, refusal: RefusalJson): string|undefined {
   const {reason, field} = refusal;
   if (name.startsWith('correct.')) return correctionAdvice(reason, field);
-  if (name === 'cert.ship' && /EMBARGOED|ZONE_NOT_ALLOWED/.test(reason) && refusal.message.match(namedCorrection))
+  if (name === 'cert.ship' && /EMBARGOED|ZONE_NOT_ALLOWED/.test(reason) && explanationOf(refusal).corrections?.length)
     return translate('refused_past_shipment');
   if (name === 'cert.record') return recordingAdvice(refusal);
   if (name === 'incident.report' && reason === 'MALFORMED_NUMBER') return translate('incident_refused_number');
@@ -86,12 +86,15 @@ export function eventRefusalMessage(action: unknown, refusal: RefusalJson|undefi
 export function refusalOfEvent(
     {key}: Ledger, schema: Schema, kind: EventKind, event: Fields, refusal: Refusal): Refusal {
   const field = jsonPath(schema, kind, refusal.field);
-  const [verb, ...others] = [...refusal.message.matchAll(namedCorrection)].map(([, name]) => name);
-  const record = verb && key?.kind === 'body' && obstacleOf(refusal, field, kind, event);
-  const advice = eventAdvice(kind.name, {reason: refusal.reason, field, message: refusal.message});
-  const placed = new Refusal(refusal.reason, field, refusal.message.replace(/^.*(?=\n)/, (usual) => advice ?? usual));
+  const {reason, message, explanation} = refusal;
+  const [correction, ...others] = explanation.corrections ?? [];
+  const record = correction && key?.kind === 'body' && obstacleOf(refusal, field, kind, event);
+  const advice = eventAdvice(kind.name, {reason, field, message, explanation});
+  const placed =
+      new Refusal(reason, field, message.replace(/^.*(?=\n)/, (usual) => advice ?? usual), false, explanation);
   if (!record) return placed;
-  return new CorrectableRefusal(placed, choicePage(record, others.length === 0 ? formsByVerb[verb] : undefined));
+  return new CorrectableRefusal(
+      placed, choicePage(record, others.length === 0 ? formsByCorrection[correction] : undefined));
 }
 
 /// Renders the link to the correction that a refusal names, or null if it names none.

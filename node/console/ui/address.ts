@@ -60,9 +60,9 @@ export function choiceInAddress<Choice extends string>(name: string, choices: re
 }
 
 /// Returns the error for a query that the node refused because of `field`, if the address has that parameter.
-export function refusedParameter({field, message}: {field: string, message: string}): UnreadableAddress|undefined {
-  // Only the message names an unknown column.
-  const column = field === 'column' ? /no column '([^']*)'/.exec(message)?.[1] ?? field : field;
+export function refusedParameter({field, explanation}: {field: string, explanation: {field?: string}}):
+    UnreadableAddress|undefined {
+  const column = field === 'column' ? explanation.field || field : field;
   const name = [column, `${column}.from`, `${column}.to`].find((one) => currentParameters().has(one));
   return name ? new UnreadableAddress(name, 'address_refused') : undefined;
 }

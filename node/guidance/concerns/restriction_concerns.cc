@@ -94,7 +94,7 @@ void add_trade_bar(const Result<void>& may_trade, const v1::CertificateRecord& c
   const Error& bar = may_trade.error();
   findings.push_back(
       {make_concern("trade_barred", ConcernLevel::kStop, "", 0,
-                    {{"reason", reason_name(bar.reason)}, {"cause", bar.message}}),
+                    {{"reason", reason_name(bar.reason)}, {"cause", bar.message.text()}}),
        bar.reason == Reason::ZONE_NOT_ALLOWED ? ledger::key_of<v1::ClosedAreasRecord>(certificate.exporter()) : ""});
 }
 

@@ -4,6 +4,7 @@
 #include <absl/strings/str_join.h>
 
 #include <boost/json.hpp>
+#include <string>
 #include <vector>
 
 #include "node/guidance/stock/candidates.h"
@@ -28,7 +29,7 @@ bool protects_used_receipt(std::string_view event, std::string_view reason, std:
 }  // namespace
 
 void name_blocking_reexports(const TableLookup& tables, const v1::Event& event, std::string_view reason,
-                             std::string_view field, std::string& message) {
+                             std::string_view field, Explanation& message) {
   constexpr int kNamedMax = 10;
   if (!protects_used_receipt(event_name(event), reason, field)) return;
   const std::string source = event_certificate_number(event);
@@ -47,11 +48,11 @@ void name_blocking_reexports(const TableLookup& tables, const v1::Event& event, 
                                  is_allocated ? " ct, allocated)" : " ct)"));
   }
   if (names.empty()) return;
-  absl::StrAppend(&message, names.size() < kNamedMax ? " The re-exports: " : " The re-exports include ",
-                  absl::StrJoin(names, ", "), ".");
+  message.add_remedy(absl::StrCat(names.size() < kNamedMax ? "The re-exports: " : "The re-exports include ",
+                                  absl::StrJoin(names, ", "), "."));
   if (has_allocated)
-    absl::StrAppend(&message, " For an allocated one, state only the carats that it still takes from ", source,
-                    ", which can be 0, and have the rest allocated again (allocated).");
+    message.add_remedy(absl::StrCat("For an allocated one, state only the carats that it still takes from ", source,
+                                    ", which can be 0, and have the rest allocated again (allocated)."));
 }
 
 }  // namespace kimberlite::guidance

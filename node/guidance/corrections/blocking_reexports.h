@@ -2,11 +2,11 @@
 // Thread-safe if the lookup is.
 #pragma once
 
-#include <string>
 #include <string_view>
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/warnings/repeat_finder.h"
+#include "proto/base/explanation.h"
 
 namespace kimberlite::guidance {
 
@@ -14,6 +14,6 @@ namespace kimberlite::guidance {
 /// other refusals, or if the tables are unavailable. `reason` is the name of the refusal's reason code, and `field`
 /// is its field as json_field_path() returns it.
 void name_blocking_reexports(const TableLookup& tables, const v1::Event& event, std::string_view reason,
-                             std::string_view field, std::string& message);
+                             std::string_view field, Explanation& message);
 
 }  // namespace kimberlite::guidance

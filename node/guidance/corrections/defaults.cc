@@ -242,9 +242,10 @@ Result<void> check_filled_importer(const StateReader& proven, const v1::Event& c
   if (!completed.other().UnpackTo(&event) || is_typed || event.importer().empty()) return {};
   const auto certificate = ledger::Transaction(proven).find<v1::CertificateRecord>(event.number());
   if (certificate && certificate->importer() == event.importer()) return {};
-  return fail(Reason::UNAVAILABLE, "importer",
-              "the node named an importer that the certificate's proof does not confirm, so the value was not "
-              "encrypted. Try again, or state the importer.");
+  return fail(
+      Reason::UNAVAILABLE, "importer",
+      "the node named an importer that the certificate's proof does not confirm, so the value was not encrypted",
+      "Try again, or state the importer.");
 }
 
 }  // namespace kimberlite::guidance

@@ -53,8 +53,8 @@ Result<void> check_filled_price(const StateReader& stated, const StateReader& pr
                   : is_own)
     return {};
   return fail(Reason::UNAVAILABLE, "value_cents",
-              "the node gave a value that the certificate's proof does not confirm, so it was not encrypted. Try "
-              "again, or state the value in US dollars.");
+              "the node gave a value that the certificate's proof does not confirm, so it was not encrypted",
+              "Try again, or state the value in US dollars.");
 }
 
 }  // namespace kimberlite::guidance

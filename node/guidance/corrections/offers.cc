@@ -22,7 +22,7 @@
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
-#include "proto/base/printable.h"
+#include "proto/text/error_json.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
@@ -308,9 +308,7 @@ json::object blocked_to_json(const BlockedCorrection& blocked) {
     entry["step"] = undoable_step_to_json(*blocked.later_step);
   } else if (blocked.refusal) {
     entry["why"] = "refused";
-    entry["refusal"] = {{"reason", reason_name(blocked.refusal->reason)},
-                        {"field", blocked.refusal->field},
-                        {"message", printable(blocked.refusal->message)}};
+    entry["refusal"] = error_to_json(*blocked.refusal);
   }
   return entry;
 }

@@ -48,18 +48,19 @@ LineMatch reject_as_corrected(const v1::CorrectionRecord& correction) {
   return {.rejection = RowPlan{RowPlan::Step::kReject,
                                {Reason::WRONG_STATE, "",
                                 absl::StrCat("the row repeats an entry that the correction ", correction.id(),
-                                             " undid or changed (", correction.cause(),
-                                             "). Correct or remove the row. If the row is right, enter it with its own "
-                                             "command.")},
+                                             " undid or changed (", correction.cause(), ")"),
+                                "Correct or remove the row. If the row is right, enter it with its own command."},
                                "corrected",
                                {{"id", correction.about()}, {"correction", correction.id()}}}};
 }
 
 LineMatch reject_as_cancelled(const v1::CorrectionRecord& correction) {
   LineMatch match = reject_as_corrected(correction);
-  match.rejection.value().cause.message = absl::StrCat(
-      correction.about(), " is void, because the correction ", correction.id(), " cancelled it (", correction.cause(),
-      "). Remove the row. If the row is right, `kimberlite correct ", correction.about(), "` lists what you can do.");
+  match.rejection.value().cause.message =
+      Explanation(absl::StrCat(correction.about(), " is void, because the correction ", correction.id(),
+                               " cancelled it (", correction.cause(), ")"),
+                  absl::StrCat("Remove the row. If the row is right, `kimberlite correct ", correction.about(),
+                               "` lists what you can do."));
   return match;
 }
 
@@ -75,8 +76,8 @@ LineMatch reject_as_uncompared(const std::string& id) {
   return {.rejection = RowPlan{RowPlan::Step::kReject,
                                {Reason::WRONG_STATE, "",
                                 absl::StrCat("the corrections of ", id,
-                                             " are too many or hidden from you, so the row could repeat a mistake. "
-                                             "Remove the row, or enter it with its own command.")}}};
+                                             " are too many or hidden from you, so the row could repeat a mistake"),
+                                "Remove the row, or enter it with its own command."}}};
 }
 
 LineMatch match_answer(const StateReader& state, const std::string& party, const v1::Event& event) {
@@ -165,13 +166,15 @@ std::optional<RowPlan> unfinished_correction(const StateReader& state, TimeMs le
   if (!correction || correction->state() == v1::CORRECTION_STATE_APPLIED) return std::nullopt;
   const bool is_pending =
       ledger::correction_state(RulesView(state, ledger_time).context(), *correction) == v1::CORRECTION_STATE_PENDING;
-  std::string message =
+  Explanation message =
       is_pending
-          ? absl::StrCat("The correction ", id, " takes effect only with the signature of ",
-                         ledger::describe_missing_signatures(*correction), " (`kimberlite correct sign ", id, "`).")
-          : absl::StrCat("The correction ", id,
-                         " was refused or withdrawn, or has lapsed. Remove the row. If the correction is still "
-                         "needed, propose it again with `kimberlite correct`.");
+          ? Explanation(
+                absl::StrCat("The correction ", id, " takes effect only with the signature of ",
+                             ledger::describe_missing_signatures(*correction), " (`kimberlite correct sign ", id, "`)"),
+                Remedy::none())
+          : Explanation(
+                absl::StrCat("The correction ", id, " was refused or withdrawn, or has lapsed"),
+                "Remove the row. If the correction is still needed, propose it again with `kimberlite correct`.");
   return RowPlan{RowPlan::Step::kReject,
                  {Reason::WRONG_STATE, "", std::move(message)},
                  is_pending ? "pending" : "not_applied",

@@ -78,11 +78,11 @@ Comparison compare_recorded_shipment(const v1::Event& event, const RowFacts& row
   return result;
 }
 
-RowPlan history_rejection(std::string_view why, const std::string& id, std::string message,
+RowPlan history_rejection(std::string_view why, const std::string& id, Explanation message,
                           Comparison comparison = {}) {
-  std::string field = comparison.differences.empty() ? "number" : comparison.differences.front().field;
+  const std::string field = comparison.differences.empty() ? "number" : comparison.differences.front().field;
   return {.step = RowPlan::Step::kReject,
-          .cause = {Reason::DUPLICATE_NUMBER, std::move(field), std::move(message)},
+          .cause = {Reason::DUPLICATE_NUMBER, field, std::move(message)},
           .why = why,
           .values = {{"id", id}},
           .comparison = std::move(comparison),
@@ -98,32 +98,33 @@ RowPlan plan_issued_again(const StateReader& state, const v1::CertificateRecord&
           : absl::StrCat("ask ", issued.importer(), " to run `kimberlite cert void-record ", id, " --cause REASON`");
   return history_rejection(
       "issued_again", id,
-      absl::StrCat("the ledger has both your certificate ", number, " and the record ", id,
-                   ". If they are one export, ", remedy, ", and import the row again. Otherwise contest the record."));
+      Explanation(absl::StrCat("the ledger has both your certificate ", number, " and the record ", id),
+                  absl::StrCat("If they are one export, ", remedy,
+                               ", and import the row again. Otherwise contest the record.")));
 }
 
 RowPlan plan_disputed_export(const StateReader& state, const ComparedExport& found) {
   const auto& [record, comparison] = found;
   const std::string& id = record.number();
   if (comparison.differences.empty())
-    return history_rejection("contested", id,
-                             absl::StrCat("the row agrees with the record ", id,
-                                          ", but you contest that record. If it is right now, withdraw your contest "
-                                          "with `kimberlite cert attest ",
-                                          id, "`."));
-  std::string message = absl::StrCat("the row differs from the record ", id, " in ", comparison.describe(), ". ",
-                                     note_on_corrections(record), "If the row is wrong, correct it. ");
+    return history_rejection(
+        "contested", id,
+        Explanation(absl::StrCat("the row agrees with the record ", id, ", but you contest that record"),
+                    absl::StrCat("If it is right now, withdraw your contest with `kimberlite cert attest ", id, "`.")));
+  Explanation message(absl::StrCat("the row differs from the record ", id, " in ", comparison.describe()),
+                      absl::StrCat(note_on_corrections(record), "If the row is wrong, correct it."));
   // No correction gives a record another importer.
   if (!found.has_other_importer())
-    absl::StrAppend(&message, "If ", record.importer(), " mistyped the certificate, ask it to run `kimberlite ",
-                    is_in_force(state, RulesFeature::kCorrections) ? "correct certificate " : "cert amend-record ", id,
-                    "`, and import the row again. ");
+    message.add_remedy(
+        absl::StrCat("If ", record.importer(), " mistyped the certificate, ask it to run `kimberlite ",
+                     is_in_force(state, RulesFeature::kCorrections) ? "correct certificate " : "cert amend-record ", id,
+                     "`, and import the row again."));
   if (record.has_contest())
-    absl::StrAppend(&message, "You already contest the record. If it is of other goods, enter your own certificate ",
-                    "with `kimberlite issue`.");
+    message.add_remedy(
+        "You already contest the record. If it is of other goods, enter your own certificate with `kimberlite issue`.");
   else
-    absl::StrAppend(&message, "If you did not issue what ", record.importer(),
-                    " recorded, run `kimberlite cert contest ", id, " --cause REASON`.");
+    message.add_remedy(absl::StrCat("If you did not issue what ", record.importer(),
+                                    " recorded, run `kimberlite cert contest ", id, " --cause REASON`."));
   return history_rejection(record.has_contest() ? "contested" : "contradicts_recorded", id, std::move(message),
                            comparison);
 }
@@ -203,8 +204,8 @@ std::optional<RowPlan> plan_recorded_export(const StateReader& state, const std:
   const std::string& id = best.record.number();
   if (!issues && best.record.has_contest())
     return history_rejection("contested", id,
-                             absl::StrCat("you contest the record ", id,
-                                          ". Settle that, or enter your own certificate, before its shipment."));
+                             Explanation(absl::StrCat("you contest the record ", id),
+                                         "Settle that, or enter your own certificate, before its shipment."));
   if (best.record.has_contest() || !best.comparison.differences.empty()) return plan_disputed_export(state, best);
   RowPlan plan{.step = RowPlan::Step::kSkip,
                .why = "recorded",
@@ -213,10 +214,11 @@ std::optional<RowPlan> plan_recorded_export(const StateReader& state, const std:
                .history = RowPlan::History::kMatching};
   if (!issues || best.is_attested()) return plan;
   if (std::ranges::count(found, best.rank(), &ComparedExport::rank) > 1)
-    return history_rejection("recorded_twice", id,
-                             absl::StrCat("the row fits several records by ", best.record.importer(), ", such as ", id,
-                                          ". Ask that office which is of the genuine certificate. Attest that one with "
-                                          "`kimberlite cert attest`, and contest the others."));
+    return history_rejection(
+        "recorded_twice", id,
+        Explanation(absl::StrCat("the row fits several records by ", best.record.importer(), ", such as ", id),
+                    "Ask that office which is of the genuine certificate. Attest that one with `kimberlite cert "
+                    "attest`, and contest the others."));
   v1::CertificateAttest attestation;
   attestation.set_number(id);
   attestation.set_weight_centicarats(best.record.weight_centicarats());
@@ -255,14 +257,16 @@ RowPlan plan_earlier_import(const StateReader& state, const v1::CertificateRecor
   }
   RowPlan rejection = history_rejection(
       "contradicts_receipt", id,
-      absl::StrCat("the row differs from the receipt that ", certificate.exporter(), " recorded for ", id, " in ",
-                   plan.comparison.describe(), ". ", note_on_corrections(certificate),
-                   is_in_force(state, RulesFeature::kCorrections)
-                       ? absl::StrCat("Correct the row. If the ledger is wrong, ask ", certificate.exporter(),
-                                      " to run `kimberlite correct receipt ", id, "`.")
-                       : absl::StrCat("Correct the row. If the ledger is wrong, state your figures with `kimberlite "
-                                      "cert note ",
-                                      id, " --text TEXT`.")),
+      Explanation(absl::StrCat("the row differs from the receipt that ", certificate.exporter(), " recorded for ", id,
+                               " in ", plan.comparison.describe()),
+                  absl::StrCat(
+                      note_on_corrections(certificate),
+                      is_in_force(state, RulesFeature::kCorrections)
+                          ? absl::StrCat("Correct the row. If the ledger is wrong, ask ", certificate.exporter(),
+                                         " to run `kimberlite correct receipt ", id, "`.")
+                          : absl::StrCat("Correct the row. If the ledger is wrong, state your figures with `kimberlite "
+                                         "cert note ",
+                                         id, " --text TEXT`."))),
       plan.comparison);
   rejection.cause.reason = Reason::ALREADY_CONFIRMED;
   return rejection;

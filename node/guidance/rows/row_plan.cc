@@ -158,16 +158,15 @@ RowPlan plan_for_held_goods(const v1::CertificateRecord& record, bool is_made_by
   const v1::HistoryLine* step = step_into_state(record);
   std::string cause = step != nullptr ? step->cause() : "";
   if (cause.ends_with('.')) cause.pop_back();
-  return {
-      RowStep::kHold,
-      {Reason::WRONG_STATE, "",
-       absl::StrCat(is_made_by_row ? "the row records the certificate as " : "the record ", record.number(),
-                    is_made_by_row ? ", which starts on hold" : " is on hold", cause.empty() ? "" : " (" + cause + ")",
-                    ", so the import does not confirm its receipt. Investigate, then confirm or refuse the goods "
-                    "yourself. `kimberlite show ",
-                    record.number(), "` lists the next steps.")},
-      "held",
-      {{"id", record.number()}, {"cause", cause}}};
+  return {RowStep::kHold,
+          {Reason::WRONG_STATE, "",
+           absl::StrCat(is_made_by_row ? "the row records the certificate as " : "the record ", record.number(),
+                        is_made_by_row ? ", which starts on hold" : " is on hold",
+                        cause.empty() ? "" : " (" + cause + ")", ", so the import does not confirm its receipt"),
+           absl::StrCat("Investigate, then confirm or refuse the goods yourself. `kimberlite show ", record.number(),
+                        "` lists the next steps.")},
+          "held",
+          {{"id", record.number()}, {"cause", cause}}};
 }
 
 RowPlan plan_for_record(const StateReader& state, const v1::CertificateRecord& record, const std::string& party,
@@ -192,12 +191,12 @@ RowPlan plan_for_record(const StateReader& state, const v1::CertificateRecord& r
   const std::string_view remedy = has_corrections ? remedy_for_row(record, party, comparison) : "";
   boost::json::object values{{"id", record.number()}};
   if (!remedy.empty()) values["remedy"] = remedy;
-  Error cause{is_own_record ? Reason::DUPLICATE_NUMBER : Reason::BAD_REQUEST, comparison.differences.front().field,
-              absl::StrCat("the row differs from the ", is_recorded ? "record " : "certificate ", record.number(),
-                           is_corrected ? ", whose figures the exporter has corrected," : "", " in ",
-                           comparison.describe(), ". ", note_on_corrections(record),
-                           has_corrections ? advice_with_corrections(record, party, remedy)
-                                           : advice_on_difference(record, party))};
+  Error cause{
+      is_own_record ? Reason::DUPLICATE_NUMBER : Reason::BAD_REQUEST, comparison.differences.front().field,
+      absl::StrCat("the row differs from the ", is_recorded ? "record " : "certificate ", record.number(),
+                   is_corrected ? ", whose figures the exporter has corrected," : "", " in ", comparison.describe()),
+      absl::StrCat(note_on_corrections(record), has_corrections ? advice_with_corrections(record, party, remedy)
+                                                                : advice_on_difference(record, party))};
   return {RowStep::kReject, std::move(cause), is_own_record ? "contradicts" : "contradicts_certificate",
           std::move(values), std::move(comparison)};
 }
@@ -215,8 +214,8 @@ std::optional<v1::CertificateRecord> certificate_of_row(const StateReader& state
 RowPlan plan_without_sources(const StateReader& state) {
   const bool can_allocate = is_in_force(state, RulesFeature::kCorrections);
   return {RowStep::kReject,
-          {Reason::SOURCES_NOT_EQUAL, "sources",
-           absl::StrCat("the re-export names no sources. List them with their weights, as in AO-0000123 (10.50 ct). ",
+          {Reason::SOURCES_NOT_EQUAL, "sources", "the re-export names no sources",
+           absl::StrCat("List them with their weights, as in AO-0000123 (10.50 ct). ",
                         can_allocate ? "To take the oldest lots instead, answer \"allocate\" for a register's rows "
                                        "without sources, or set \"allocated\" in a list of events."
                                      : "Taking the oldest lots instead (allocation) needs rules version 5, which this "
@@ -254,15 +253,15 @@ RowPlan plan_usual_row(const StateReader& state, TimeMs ledger_time, const std::
     return {RowStep::kReject,
             {Reason::BAD_REQUEST, "importer",
              absl::StrCat("the row names ", row.stated->importer(), " as the importer, but ", party,
-                          " can record only its own imports. Correct or remove the row.")}};
+                          " can record only its own imports"),
+             "Correct or remove the row."}};
   for (const v1::Recording& entry : recordings.entries()) {
     const auto voided = entry.importer() == party ? records.find<v1::CertificateRecord>(entry.id()) : std::nullopt;
     if (voided && differing_field(*printed, *voided).empty())
       return {RowStep::kReject,
               {Reason::WRONG_STATE, "number",
-               absl::StrCat("the record ", entry.id(),
-                            " had the same details and was voided. Correct or remove the row. If the row is right, "
-                            "enter the certificate with `kimberlite record`.")},
+               absl::StrCat("the record ", entry.id(), " had the same details and was voided"),
+               "Correct or remove the row. If the row is right, enter the certificate with `kimberlite record`."},
               "voided",
               {{"id", entry.id()}}};
   }

@@ -8,6 +8,7 @@
 #include "node/guidance/empty_field.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/json_object.h"
+#include "proto/text/error_json.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
@@ -28,7 +29,7 @@ Result<v1::CertificateRecord> parse_stated(const boost::json::value& fields, con
   if (const auto parsed = message_from_json(fields.get_object(), stated); !parsed)
     return fail(Reason::BAD_REQUEST, place + "." + parsed.error().field, parsed.error().message);
   if (with_typed_zeros(stated, fields.get_object()) != message_to_json(stated))
-    return fail(Reason::BAD_REQUEST, place, "no certificate declares a figure of 0. Correct the figure, or omit it.");
+    return fail(Reason::BAD_REQUEST, place, "no certificate declares a figure of 0", "Correct the figure, or omit it.");
   return stated;
 }
 
@@ -66,7 +67,7 @@ Result<RowDetails> parse_row_details(const boost::json::value& row, const std::s
     if (!reason)
       return fail(Reason::BAD_REQUEST, place + ".record_fault",
                   R"(expected an object with "reason", "field" and "message", as /v1/register returns it)");
-    details.facts.printed = PrintedRow{fail(*reason, text_at(*fault, "field"), text_at(*fault, "message"))};
+    details.facts.printed = PrintedRow{fail(*reason, text_at(*fault, "field"), explanation_in(*fault))};
   }
   return details;
 }

@@ -40,9 +40,9 @@ constexpr std::size_t kWeighedWriteOffsMax = 10'000;
 constexpr std::size_t kDistantMonthsMax = 12;
 
 std::unexpected<Error> write_offs_unreadable() {
-  return fail(Reason::UNAVAILABLE, "",
-              "the earlier write-offs could not be read, so the row could repeat one. Check that the node's "
-              "tables are available, and import the file again with an office's key, or one month at a time.");
+  return fail(Reason::UNAVAILABLE, "", "the earlier write-offs could not be read, so the row could repeat one",
+              "Check that the node's tables are available, and import the file again with an office's key, or one "
+              "month at a time.");
 }
 
 /// Returns the id of the correction that will undo the write-off once it is signed, or "".
@@ -73,29 +73,31 @@ Comparison compare_write_off_row(const v1::StockWriteOff& row, const v1::WriteOf
 }
 
 LineMatch reject_undone_write_off(const v1::WriteOffRecord& record) {
-  return {.rejection = RowPlan{RowPlan::Step::kReject,
-                               {Reason::WRONG_STATE, "",
-                                absl::StrCat("the row repeats the write-off ", record.id(),
-                                             ", which was undone. Correct or remove the row. If the row is right, "
-                                             "enter it with `kimberlite stock write-off`.")},
-                               "write_off_undone",
-                               {{"id", record.id()}}}};
+  return {.rejection =
+              RowPlan{RowPlan::Step::kReject,
+                      {Reason::WRONG_STATE, "",
+                       absl::StrCat("the row repeats the write-off ", record.id(), ", which was undone"),
+                       "Correct or remove the row. If the row is right, enter it with `kimberlite stock write-off`."},
+                      "write_off_undone",
+                      {{"id", record.id()}}}};
 }
 
 LineMatch reject_edited_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord& record, TimeMs now) {
   Comparison comparison = compare_write_off_row(row, record);
   const std::string undo = pending_undo_of(record, now);
-  std::string message = absl::StrCat(
-      "the row may be an edited version of the write-off ", record.id(), ", from which it differs in ",
-      comparison.describe(),
-      undo.empty()
-          ? absl::StrCat(". If that entry is wrong, run `kimberlite correct write-off ", record.id(),
-                         " --cause REASON`")
-          : absl::StrCat(". Undoing that entry still needs a signature. Have it signed with `kimberlite correct sign ",
-                         undo, "`"),
-      row.id() == record.id()
-          ? ", and give the row a new id."
-          : ", and import the file again. If both are right, give the row a new reference (in JSON, an id).");
+  Explanation message(
+      absl::StrCat("the row may be an edited version of the write-off ", record.id(), ", from which it differs in ",
+                   comparison.describe()),
+      absl::StrCat(
+          undo.empty()
+              ? absl::StrCat("If that entry is wrong, run `kimberlite correct write-off ", record.id(),
+                             " --cause REASON`")
+              : absl::StrCat(
+                    "Undoing that entry still needs a signature. Have it signed with `kimberlite correct sign ", undo,
+                    "`"),
+          row.id() == record.id()
+              ? ", and give the row a new id."
+              : ", and import the file again. If both are right, give the row a new reference (in JSON, an id)."));
   return {.rejection = RowPlan{RowPlan::Step::kReject,
                                {Reason::EXISTS_ALREADY, "", std::move(message)},
                                undo.empty() ? "write_off_edited" : "write_off_undo_pending",
@@ -264,8 +266,8 @@ LineMatch WriteOffLines::match(const StateReader& state, const SigningParty& sig
     return {};
   if (!claimed_.insert(row.id()).second)
     return {.rejection = RowPlan{RowPlan::Step::kReject,
-                                 {Reason::EXISTS_ALREADY, "id",
-                                  "another row has the same id. Give each write-off an id of its own, or none."}}};
+                                 {Reason::EXISTS_ALREADY, "id", "another row has the same id",
+                                  "Give each write-off an id of its own, or none."}}};
   const auto record = ledger::Transaction(state).find<v1::WriteOffRecord>(row.id());
   if (!record && is_row_id(row.id())) return match_content(state, signer, row);
   if (!record) return {.warning = check_single(signer, event)};

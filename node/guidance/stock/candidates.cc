@@ -23,8 +23,8 @@ constexpr std::size_t kStockPagesMax = 2'000;
 
 std::unexpected<Error> stock_unreadable() {
   return fail(Reason::UNAVAILABLE, "allocated",
-              "no lots were chosen, because the node's table of stock is unavailable or behind the ledger. Try again "
-              "in a minute, use another node, or name the sources.");
+              "no lots were chosen, because the node's table of stock is unavailable or behind the ledger",
+              "Try again in a minute, use another node, or name the sources.");
 }
 
 std::int64_t figure_in(const boost::json::object& row, const char* column) {

@@ -68,8 +68,8 @@ class LotChoice {
     for (const auto& [id, weight] : demand_.fixed) {
       auto lot = find_stock_lot(state_, id);
       if (!lot)
-        return fail(Reason::SOURCE_UNKNOWN, "sources",
-                    absl::StrCat("the source ", id, " is not in stock. Check its number."));
+        return fail(Reason::SOURCE_UNKNOWN, "sources", absl::StrCat("the source ", id, " is not in stock"),
+                    "Check its number.");
       seen_.insert(id);
       kept_ += weight;
       if (ledger::holds_its_sources(demand_.corrected.value()))
@@ -219,38 +219,39 @@ class LotChoice {
       if (ledger::origin_embargo(rules_.context(), origin)) search_.skipped_origins.insert(origin);
   }
 
-  [[nodiscard]] std::string describe_shortfall() const {
-    std::string text = absl::StrCat(
+  [[nodiscard]] Explanation describe_shortfall() const {
+    Explanation message = absl::StrCat(
         is_partly_counted() ? "at least " : "", format_hundredths(result_.shortfall),
         " ct are missing: ", search_.participant, " has ", is_partly_counted() ? "at most " : "",
         format_hundredths(demand_.weight - result_.shortfall), " ct of usable ",
         demand_.takes_imports ? "stock that was received by " + format_date(demand_.day) : "declared stock",
-        demand_.origins.empty() ? "" : ", with no origin other than " + demand_.origins.to_string(), ".");
+        demand_.origins.empty() ? "" : ", with no origin other than " + demand_.origins.to_string());
     if (result_.excluded > 0)
-      absl::StrAppend(&text, result_.has_more ? " At least " : " ", format_hundredths(result_.excluded),
-                      " ct are stopped or frozen",
-                      demand_.is_write_off ? ", and can be written off only by naming their lots."
-                                           : ". For goods that left before an embargo, name their lots.");
+      message.add_remedy(absl::StrCat(
+          result_.has_more ? "At least " : "", format_hundredths(result_.excluded), " ct are stopped or frozen",
+          demand_.is_write_off ? ", and can be written off only by naming their lots."
+                               : ". For goods that left before an embargo, name their lots."));
     if (omits_supplements_)
-      text += " Carats that may be from later supplements are left out. If they had arrived by then, name their lots.";
-    return text +
-           (demand_.takes_imports
-                ? " Check the weight, the date and the origins, and confirm any missing imports first."
-                : " Check the weight and the origins. If an import's weight is wrong, correct its receipt instead.");
+      message.add_remedy(
+          "Carats that may be from later supplements are left out. If they had arrived by then, name their lots.");
+    message.add_remedy(
+        demand_.takes_imports
+            ? "Check the weight, the date and the origins, and confirm any missing imports first."
+            : "Check the weight and the origins. If an import's weight is wrong, correct its receipt instead.");
+    return message;
   }
 
-  [[nodiscard]] std::string describe_limit() const {
+  [[nodiscard]] Explanation describe_limit() const {
     if (taken_weights_.size() < kRepeatedMax)
-      return absl::StrCat("too many of the ", kConsideredLotsMax,
-                          " oldest matching lots have a stop. Name the sources, or resolve the stops first.");
-    return absl::StrCat(
-        "one entry can draw on at most ", kRepeatedMax, " lots, which here hold ", format_hundredths(result_.taken),
-        " ct. ",
-        demand_.is_write_off
-            ? absl::StrCat("Write off that weight first, and then the other ", format_hundredths(missing()),
-                           " ct. Give each part its own remark, such as \"part 1\".")
-            : "Check the weight. Then name larger lots as the sources, or divide the goods among several "
-              "certificates.");
+      return {absl::StrCat("too many of the ", kConsideredLotsMax, " oldest matching lots have a stop"),
+              "Name the sources, or resolve the stops first."};
+    return {absl::StrCat("one entry can draw on at most ", kRepeatedMax, " lots, which here hold ",
+                         format_hundredths(result_.taken), " ct"),
+            demand_.is_write_off
+                ? absl::StrCat("Write off that weight first, and then the other ", format_hundredths(missing()),
+                               " ct. Give each part its own remark, such as \"part 1\".")
+                : "Check the weight. Then name larger lots as the sources, or divide the goods among several "
+                  "certificates."};
   }
 
   const StateReader& state_;

@@ -13,7 +13,8 @@ namespace kimberlite::guidance {
 Result<BookedShipment> read_booked_shipment(const StateReader& state, const v1::CertificateRecord& certificate,
                                             const std::function<void(const v1::CorrectionRecord&)>& visit) {
   const auto missing = [](const std::string& id) {
-    return fail(Reason::UNAVAILABLE, id, "the totals need this record, but the node does not have it yet. Try again.");
+    return fail(Reason::UNAVAILABLE, id, "the totals need this record, but the node does not have it yet",
+                "Try again.");
   };
   BookedShipment shipment{{}, {certificate.exporter(), certificate.importer()}};
   const auto add_values = [&](const auto& holder) {

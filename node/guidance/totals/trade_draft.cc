@@ -448,8 +448,8 @@ Result<TradeDraft> draft_trade_report(const TradeDraftRequest& request) {
   RulesView view(request.state, request.ledger_time);
   const ledger::Context& rules = view.context();
   if (!ledger::has_confidential_values(rules))
-    return fail(Reason::NOT_CONFIDENTIAL, "",
-                "the values on this network are plaintext, so totals need no proof. Report them with stats.trade.");
+    return fail(Reason::NOT_CONFIDENTIAL, "", "the values on this network are plaintext, so totals need no proof",
+                "Report them with stats.trade.");
   TRY(ledger::provable_quarters(rules, request.participant, "", request.period));
   PublishedTotals published(rules);
   FlowDrafter exports(request, rules, published, v1::TRADE_FLOW_EXPORT);

@@ -190,9 +190,9 @@ std::vector<std::string> resolve_number(const StateReader& state, std::string_vi
   return matching_ids(rules.context(), std::string(number), party, {});
 }
 
-std::string ambiguous_number_message(std::string_view number, const std::vector<std::string>& ids) {
-  return ledger::concat({"The number ", number, " is on several certificates: ", absl::StrJoin(ids, ", "),
-                         ". Give the id of the one that you mean."});
+Explanation ambiguous_number_message(std::string_view number, const std::vector<std::string>& ids) {
+  return {ledger::concat({"The number ", number, " is on several certificates: ", absl::StrJoin(ids, ", ")}),
+          "Give the id of the one that you mean."};
 }
 
 ResolvedEvent resolve_numbers_in(const StateReader& state, const v1::Event& event, std::string_view party) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kimberlite/v1/event.pb.h"
+#include "proto/base/explanation.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
@@ -30,7 +31,7 @@ std::string spelling_to_record(const StateReader& state, const std::string& numb
 std::vector<std::string> resolve_number(const StateReader& state, std::string_view number, std::string_view party);
 
 /// Returns the message for a number that fits several certificates. It lists the ids, and ends with the fix.
-std::string ambiguous_number_message(std::string_view number, const std::vector<std::string>& ids);
+Explanation ambiguous_number_message(std::string_view number, const std::vector<std::string>& ids);
 
 /// A printed number in an event that can mean several certificates.
 struct AmbiguousNumber {

@@ -74,9 +74,9 @@ Result<std::uint32_t> parse_revision(std::string_view text) {
   std::uint32_t revision = 0;
   const char* const end = std::from_chars(text.data(), text.data() + text.size(), revision).ptr;
   if (end == text.data() + text.size() && revision > 0) return revision;
-  return fail(
-      Reason::BAD_REQUEST, "revision",
-      "expected the whole number that the printed certificate shows as its revision. If it shows none, give 1.");
+  return fail(Reason::BAD_REQUEST, "revision",
+              "expected the whole number that the printed certificate shows as its revision",
+              "If it shows none, give 1.");
 }
 
 Revisions::Revisions(const StateReader& state, const v1::CertificateRecord& certificate)

@@ -133,15 +133,15 @@ void warn_of_recorded_number(const ledger::Context& context, const v1::Certifica
     const bool is_same =
         record.importer() == issue.importer() && record.weight_centicarats() == issue.weight_centicarats();
     const std::string& id = record.number();
-    warnings.push_back(
-        {is_same ? kRecordedExport : "recorded_number",
-         {{"id", id}},
-         concat({record.importer(), " has already recorded this certificate from paper as ", id,
-                 is_same ? ", so issuing it would count the shipment twice. Attest the record instead"
-                         : ", with another weight or importer. If it is the same shipment, do not issue it. Have any "
-                           "mistake corrected, and attest the record",
-                 " with `kimberlite cert attest ", id,
-                 "`. If the record is false, contest it first with `kimberlite cert contest ", id, "`."})});
+    const Explanation parts(
+        concat({record.importer(), " has already recorded this certificate from paper as ", id,
+                is_same ? ", so issuing it would count the shipment twice" : ", with another weight or importer"}),
+        concat({is_same
+                    ? "Attest the record instead"
+                    : "If it is the same shipment, do not issue it. Have any mistake corrected, and attest the record",
+                " with `kimberlite cert attest ", id,
+                "`. If the record is false, contest it first with `kimberlite cert contest ", id, "`."}));
+    warnings.push_back({is_same ? kRecordedExport : "recorded_number", {{"id", id}}, parts.text(), parts});
   }
 }
 
@@ -191,7 +191,7 @@ void add_connection_warnings(const StateReader& state, const v1::Event& event, c
 Result<void> check_not_recorded(const std::vector<EventWarning>& warnings) {
   const auto found = std::ranges::find(warnings, kRecordedExport, &EventWarning::name);
   if (found == warnings.end()) return {};
-  return fail(Reason::DUPLICATE_NUMBER, "number", found->text);
+  return fail(Reason::DUPLICATE_NUMBER, "number", found->parts);
 }
 
 }  // namespace kimberlite::guidance

@@ -155,8 +155,8 @@ void warn_before_correction(const StateReader& state, const ledger::Context& con
   for (const auto check : {&ledger::require_may_trade, +passes_bans}) {
     const Result<void> allowed = check(context, draft.after);
     if (allowed || !check(context, draft.before)) continue;
-    std::string cause = allowed.error().message;
-    if (cause.ends_with('.')) cause.pop_back();
+    std::string cause = allowed.error().message.sentences();
+    cause.pop_back();  // Each translation of the warning adds its own full stop.
     warnings.push_back({"restricted",
                         {{"cause", cause}},
                         concat({"After this correction, a restriction covers the goods: ", cause, "."})});
@@ -232,8 +232,9 @@ void add_trade_warnings(const StateReader& state, const v1::Event& event, const 
                         std::vector<EventWarning>& warnings) {
   const ResolvedEvent resolved = resolve_numbers_in(state, event, signer.party);
   for (const auto& [number, ids] : resolved.ambiguous)
-    warnings.push_back(
-        {"ambiguous", {{"number", number}, {"ids", absl::StrJoin(ids, ", ")}}, ambiguous_number_message(number, ids)});
+    warnings.push_back({"ambiguous",
+                        {{"number", number}, {"ids", absl::StrJoin(ids, ", ")}},
+                        ambiguous_number_message(number, ids).text()});
 
   if (v1::StatsTrade report; event.other().UnpackTo(&report)) warn_before_report(state, report, signer.party, warnings);
 

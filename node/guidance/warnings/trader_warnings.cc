@@ -40,14 +40,16 @@ class TraderCheck {
     if (known.value_or(!(rules_accept_any && may_be_name))) return;
     const TraderDirectory::Pseudonyms none;
     const std::string fact = describe_unregistered(participant, trader, is_unconnected ? none : traders_.all());
-    warnings_.push_back(
-        {may_be_name ? kPossibleName : "unregistered_trader",
-         {{"field", field}, {"participant", participant}, {"trader", trader}},
-         concat({known ? fact : concat({trader, " is not known to be a registered trader of ", participant}),
-                 may_be_name
-                     ? ". It may be a company's name, which must never go on the ledger. Enter a registered pseudonym, "
-                       "or omit the trader."
-                     : ", so no company can sign or read under that pseudonym. Correct it, or omit the trader."})});
+    const Explanation parts(
+        concat({known ? fact : concat({trader, " is not known to be a registered trader of ", participant}),
+                may_be_name ? "" : ", so no company can sign or read under that pseudonym"}),
+        may_be_name ? "It may be a company's name, which must never go on the ledger. Enter a registered pseudonym, "
+                      "or omit the trader."
+                    : "Correct it, or omit the trader.");
+    warnings_.push_back({may_be_name ? kPossibleName : "unregistered_trader",
+                         {{"field", field}, {"participant", participant}, {"trader", trader}},
+                         parts.text(),
+                         parts});
   }
 
   /// Checks a trader for which the event registers a key.
@@ -122,7 +124,7 @@ Result<void> check_no_name_converted(const std::vector<EventWarning>& warnings, 
     if (warning.name != kPossibleName) continue;
     const std::string field = text_at(warning.values, "field");
     if (text_at(typed, field) != text_at(warning.values, "trader"))
-      return fail(Reason::UNKNOWN_TRADER, field, warning.text);
+      return fail(Reason::UNKNOWN_TRADER, field, warning.parts);
   }
   return {};
 }

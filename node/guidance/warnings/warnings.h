@@ -12,6 +12,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/guidance/warnings/trader_directory.h"
+#include "proto/base/explanation.h"
 #include "proto/base/types.h"
 #include "proto/state/state_reader.h"
 
@@ -30,6 +31,7 @@ struct EventWarning {
   std::string_view name;       ///< The kind of warning, such as "price".
   boost::json::object values;  ///< The figures and names that appear in `text`, by name.
   std::string text;            ///< The warning as an English sentence.
+  Explanation parts = {};      ///< The parts of `text`. Set only for the kinds that a check can turn into an error.
 };
 
 /// A callback that returns the median price and weight of an exporter, or nullopt if they are unknown or the client may

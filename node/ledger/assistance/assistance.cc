@@ -23,13 +23,14 @@ constexpr int kMilestonesMax = 100;
 
 Result<v1::NeedRecord> find_need(const Context& context, const std::string& id) {
   if (auto need = context.transaction.find<v1::NeedRecord>(id)) return *std::move(need);
-  return fail(Reason::NOT_FOUND, "id",
-              concat({"the request for assistance ", id, " is not on the ledger. Check the request's id."}));
+  return fail(Reason::NOT_FOUND, "id", concat({"the request for assistance ", id, " is not on the ledger"}),
+              "Check the request's id.");
 }
 
-Result<void> check_state(const v1::NeedRecord& need, v1::NeedState wanted, std::string_view meaning) {
+Result<void> check_state(const v1::NeedRecord& need, v1::NeedState wanted, std::string_view meaning,
+                         const Remedy& remedy) {
   if (need.state() == wanted) return {};
-  return fail(Reason::WRONG_STATE, "id", concat({"the request for assistance ", need.id(), " ", meaning}));
+  return fail(Reason::WRONG_STATE, "id", concat({"the request for assistance ", need.id(), " ", meaning}), remedy);
 }
 
 Result<void> require_recipient(const Context& context, const v1::NeedRecord& need) {
@@ -45,12 +46,11 @@ Result<void> check_offer(const Context& context, const v1::NeedRecord& need, con
   if (!signed_by_root_or_observer(context))
     return refuse_signer(context.signer, "a participant's root key or an observer");
   if (need.participant() == context.signer.party())
-    return fail(Reason::NOT_ELIGIBLE, "id",
-                "a participant cannot offer assistance for its own need. Give the id of another participant's request "
-                "for assistance.");
+    return fail(Reason::NOT_ELIGIBLE, "id", "a participant cannot offer assistance for its own need",
+                "Give the id of another participant's request for assistance.");
   TRY(check_state(need, v1::NEED_STATE_OPEN,
-                  "is no longer open, because an offer was accepted or the request was closed. Check the id. Offers "
-                  "can be made and accepted only while a request is open."));
+                  "is no longer open, because an offer was accepted or the request was closed",
+                  "Check the id. Offers can be made and accepted only while a request is open."));
   if (event.value_cents() < 0)
     return fail(Reason::BAD_AMOUNT, "value_cents", "the value in US dollars must not be negative");
   if (event.until_day() < day_of(context.now))
@@ -65,13 +65,13 @@ Result<void> apply(Context& context, const v1::AssistanceNeed& event) {
   TRY(require_participant(context));
   if (context.transaction.contains(key_of<v1::NeedRecord>(event.id())))
     return fail(Reason::EXISTS_ALREADY, "id",
-                concat({"the request for assistance ", event.id(),
-                        " is already on the ledger. For a new request, use another id."}));
+                concat({"the request for assistance ", event.id(), " is already on the ledger"}),
+                "For a new request, use another id.");
   if (!event.recommendation().empty() &&
       !context.transaction.contains(key_of<v1::RecommendationRecord>(event.recommendation())))
     return fail(Reason::NOT_FOUND, "recommendation",
-                concat({"the recommendation ", event.recommendation(),
-                        " is not on the ledger. Check the recommendation's id, or leave it out."}));
+                concat({"the recommendation ", event.recommendation(), " is not on the ledger"}),
+                "Check the recommendation's id, or leave it out.");
   v1::NeedRecord need;
   need.set_id(event.id());
   need.set_participant(context.signer.party());
@@ -109,17 +109,16 @@ Result<void> apply(Context& context, const v1::AssistanceAccept& event) {
   TRY_ASSIGN(auto need, find_need(context, event.id()));
   TRY(require_recipient(context, need));
   TRY(check_state(need, v1::NEED_STATE_OPEN,
-                  "is no longer open, because an offer was accepted or the request was closed. Check the id. Offers "
-                  "can be made and accepted only while a request is open."));
+                  "is no longer open, because an offer was accepted or the request was closed",
+                  "Check the id. Offers can be made and accepted only while a request is open."));
   const auto offer = std::ranges::find(need.offers(), event.donor(), &v1::OfferLine::donor);
   if (offer == need.offers().end())
     return fail(Reason::NOT_FOUND, "donor",
-                concat({event.donor(),
-                        " has made no offer for this request for assistance. Name a donor that has made an offer."}));
+                concat({event.donor(), " has made no offer for this request for assistance"}),
+                "Name a donor that has made an offer.");
   if (offer->until_day() < day_of(context.now))
-    return fail(Reason::TOO_LATE, "donor",
-                concat({"the offer was valid until ", format_date(offer->until_day()),
-                        ". The donor must renew it before you can accept it."}));
+    return fail(Reason::TOO_LATE, "donor", concat({"the offer was valid until ", format_date(offer->until_day())}),
+                "The donor must renew it before you can accept it.");
   need.set_donor(event.donor());
   need.set_state(v1::NEED_STATE_MATCHED);
   store(context, need);
@@ -132,9 +131,8 @@ Result<void> apply(Context& context, const v1::AssistanceProgress& event) {
   const bool donor = party == need.donor() && signed_by_root_or_observer(context);
   if (!donor && !signed_by_root_of(context, need.participant()))
     return refuse_signer(context.signer, "the recipient's root key, or the donor's root key or observer key");
-  TRY(check_state(
-      need, v1::NEED_STATE_MATCHED,
-      "has no assistance in progress. Report progress after an offer is accepted and before the request is closed."));
+  TRY(check_state(need, v1::NEED_STATE_MATCHED, "has no assistance in progress",
+                  "Report progress after an offer is accepted and before the request is closed."));
   if (context.has(RulesFeature::kPerPartyEntryLimit))
     drop_oldest_entries(*need.mutable_milestones(), &v1::AssistanceLine::by, party);
   if (need.milestones_size() >= kMilestonesMax)
@@ -154,15 +152,15 @@ Result<void> apply(Context& context, const v1::AssistanceClose& event) {
   TRY_ASSIGN(auto need, find_need(context, event.id()));
   TRY(require_recipient(context, need));
   if (need.state() == v1::NEED_STATE_CLOSED)
-    return fail(Reason::WRONG_STATE, "id",
-                concat({"the request for assistance ", need.id(), " is already closed. No action is needed."}));
+    return fail(Reason::WRONG_STATE, "id", concat({"the request for assistance ", need.id(), " is already closed"}),
+                "No action is needed.");
   if (!need.recommendation().empty()) {
     const auto recommendation = context.transaction.find<v1::RecommendationRecord>(need.recommendation());
     if (!recommendation || recommendation->state() != v1::RECOMMENDATION_STATE_VERIFIED)
       return fail(Reason::WRONG_STATE, "id",
                   concat({"the request for assistance is linked to the recommendation ", need.recommendation(),
-                          ", which has not yet been verified as done. Close the request after the recommendation has "
-                          "been verified."}));
+                          ", which has not yet been verified as done"}),
+                  "Close the request after the recommendation has been verified.");
   }
   need.set_state(v1::NEED_STATE_CLOSED);
   need.set_evaluation(event.text());

@@ -16,9 +16,9 @@ namespace {
 Result<void> require_recorded_figures(const v1::CertificateRecord& certificate, const v1::ReceiptConfirm& event) {
   const auto refuse = [&](const char* field, std::string_view recorded) {
     return fail(Reason::ALREADY_CONFIRMED, field,
-                concat({"the exporter recorded this receipt with ", recorded,
-                        ", which your confirmation must repeat. If that is wrong, ask ", certificate.exporter(),
-                        " to change the receipt first (event correct.receipt)."}));
+                concat({"the exporter recorded this receipt with ", recorded, ", which your confirmation must repeat"}),
+                concat({"If that is wrong, ask ", certificate.exporter(), " to change the receipt first"}) +
+                    by_correction("correct.receipt") + ".");
   };
   if (event.weight_centicarats() != certificate.received_centicarats())
     return refuse("weight_centicarats", format_hundredths(certificate.received_centicarats()) + " ct");
@@ -30,7 +30,7 @@ Result<void> require_recorded_figures(const v1::CertificateRecord& certificate, 
     return refuse("receipt_day", "the date " + format_date(certificate.receipt_day()));
   if (event.has_encrypted_value())
     return fail(Reason::ALREADY_CONFIRMED, "encrypted_value",
-                "the value that the exporter recorded with this receipt stays. Omit the value.");
+                "the value that the exporter recorded with this receipt stays", "Omit the value.");
   return {};
 }
 
@@ -59,12 +59,13 @@ Result<void> adopt_receipt(const Context& context, v1::CertificateRecord& certif
         Reason::ALREADY_CONFIRMED, "number",
         concat({"the exporter has already recorded this receipt, and its date is not within the ",
                 std::to_string(context.network.parameters().validity_days()), " days before ", certificate.importer(),
-                " connected. If you still have the goods and your opening stock lacks them, a motion can add them ",
-                "(event stock.add)."}));
+                " connected"}),
+        "If you still have the goods and your opening stock lacks them, a motion can add them (event stock.add).");
   if (event.cause().empty())
     return fail(Reason::ALREADY_CONFIRMED, "cause",
-                "the exporter has already recorded this receipt, so it needs no confirmation. If you still have the "
-                "goods and your opening stock lacks them, say why in the field \"cause\" to add them to your stock.");
+                "the exporter has already recorded this receipt, so it needs no confirmation",
+                "If you still have the goods and your opening stock lacks them, say why in the field \"cause\" to add "
+                "them to your stock.");
   TRY(require_recorded_figures(certificate, event));
   TRY(pass_bans(context, certificate, event.ban_exception()));
   Context at_receipt = context;

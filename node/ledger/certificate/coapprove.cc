@@ -29,7 +29,8 @@ Result<v1::CertificateRecord> load_as_expert(const Context& context, const std::
   if (approvers.empty())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
                 "no expert can co-approve this certificate any more, because an expert has denied approval or no "
-                "experts were appointed. The exporter must void the certificate and issue a new certificate.");
+                "experts were appointed",
+                "The exporter must void the certificate and issue a new certificate.");
   return fail(Reason::SIGNER_NOT_AUTHORISED, "",
               concat({"this event must be signed by one of the experts who were appointed to monitor the exporter when "
                       "the certificate was issued, not by ",

@@ -32,28 +32,27 @@ Result<void> check_correction(const Context& context, const v1::CertificateRecor
   TRY(require_state(context, certificate));
   if (!certificate.printed_number().empty())
     return fail(
-        Reason::CORRECTION_NOT_ALLOWED, "number",
-        "the importer recorded this certificate from paper. Ask the importing office to amend its record (event "
-        "cert.amend_record), or contest it (event cert.contest).");
+        Reason::CORRECTION_NOT_ALLOWED, "number", "the importer recorded this certificate from paper",
+        "Ask the importing office to amend its record (event cert.amend_record), or contest it (event cert.contest).");
   const bool has_other_way = context.has(RulesFeature::kCorrections);
-  constexpr const char* kOtherWay = "To make this correction, change the details (event correct.certificate).";
+  const Remedy other_way = "To make this correction, change the details" + by_correction("correct.certificate") + ".";
   if (certificate.basis() != v1::BASIS_PRODUCTION)
     return fail(Reason::CORRECTION_NOT_ALLOWED, "number",
-                concat({"the certificate is a re-export, and this event corrects only certificates for production "
-                        "(diamonds mined in the exporter's territory). ",
-                        has_other_way ? kOtherWay
-                                      : "If the figures on a re-export are wrong, the importing office must refuse the "
-                                        "goods and return them."}));
+                "the certificate is a re-export, and this event corrects only certificates for production (diamonds "
+                "mined in the exporter's territory)",
+                has_other_way ? other_way
+                              : "If the figures on a re-export are wrong, the importing office must refuse the "
+                                "goods and return them.");
   const std::int32_t percent = context.network.parameters().correction_percent();
   const std::int64_t declared = correction_base_weight(context, certificate);
   if (event.weight_centicarats() <= 0 || !within_percent(event.weight_centicarats(), declared, percent))
     return fail(
         Reason::CORRECTION_TOO_LARGE, "weight_centicarats",
         concat({"the corrected weight must be within ", std::to_string(percent), "% of ", format_hundredths(declared),
-                " ct, but is ", format_hundredths(event.weight_centicarats()), " ct. Check the weight. ",
-                has_other_way
-                    ? kOtherWay
-                    : "If the difference really is this large, the importing office must refuse the goods."}));
+                " ct, but is ", format_hundredths(event.weight_centicarats()), " ct"}),
+        "Check the weight. " +
+            (has_other_way ? other_way
+                           : "If the difference really is this large, the importing office must refuse the goods."));
   TRY(require_weight(event.weight_centicarats()));
   if (!has_confidential_values(context)) TRY(require_value(event.value_cents()));
   TRY(require_line_amounts(context, event.hs_lines()));

@@ -34,8 +34,8 @@ Result<std::int32_t> delivery_day(const Context& context, const v1::CertificateR
       certificate.receipt_day() != 0 ? certificate.receipt_day() : day_of(TimeMs{certificate.received_ms()});
   if (day != 0 && day < first)
     return fail(Reason::BAD_DATES, "receipt_day",
-                concat({"the date ", format_date(day), " is before the first delivery, on ", format_date(first),
-                        ". Check the date, or first change that of the receipt (event correct.receipt)."}));
+                concat({"the date ", format_date(day), " is before the first delivery, on ", format_date(first)}),
+                "Check the date, or first change that of the receipt" + by_correction("correct.receipt") + ".");
   return local_day(context, {day, has_cause, "receipt_day", true}, first);
 }
 
@@ -56,8 +56,8 @@ Result<void> require_first_delivery(const v1::CertificateRecord& before, const v
   // A confidential value is 0 here, and a receipt of an early rules version may have none.
   if (has_weight && first.value_cents() >= std::min<std::int64_t>(first_delivery(before).value_cents(), 1)) return {};
   return fail(Reason::BAD_AMOUNT, has_weight ? "value_cents" : "weight_centicarats",
-              "the later deliveries would leave nothing of the total for the first one. Give the total of all "
-              "deliveries, or first correct the one that is wrong.");
+              "the later deliveries would leave nothing of the total for the first one",
+              "Give the total of all deliveries, or first correct the one that is wrong.");
 }
 
 }  // namespace kimberlite::ledger

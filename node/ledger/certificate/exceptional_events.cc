@@ -41,10 +41,10 @@ Result<void> apply(Context& context, const v1::CertificateClose& event) {
                               certificate.state() == v1::CERTIFICATE_STATE_ARRIVED ||
                               certificate.state() == v1::CERTIFICATE_STATE_HELD;
   if (awaits_receipt && !is_unconnected(context, certificate.importer()))
-    return fail(
-        Reason::WRONG_STATE, "number",
-        concat({"the certificate is ", state_label(certificate.state()), ", and its importer, ", certificate.importer(),
-                ", uses this ledger. The goods must be refused, seized or reported as lost before it can be closed."}));
+    return fail(Reason::WRONG_STATE, "number",
+                concat({"the certificate is ", state_label(certificate.state()), ", and its importer, ",
+                        certificate.importer(), ", uses this ledger"}),
+                "The goods must be refused, seized or reported as lost before it can be closed.");
   const std::string& party = context.signer.party();
   auto& closing = *certificate.mutable_closing();
   const auto agrees = [&](const std::string& side) { return std::ranges::find(closing, side) != closing.end(); };
@@ -58,10 +58,8 @@ Result<void> apply(Context& context, const v1::CertificateClose& event) {
     if (is_unconnected(context, side)) represented = side;
   }
   if (!is_new)
-    return fail(Reason::EXISTS_ALREADY, "number",
-                concat({party,
-                        " has already agreed to close the certificate. No action is needed. The certificate closes "
-                        "when both the exporter and the importer have agreed."}));
+    return fail(Reason::EXISTS_ALREADY, "number", concat({party, " has already agreed to close the certificate"}),
+                "No action is needed. The certificate closes when both the exporter and the importer have agreed.");
   if (agrees(certificate.exporter()) && agrees(certificate.importer()))
     certificate.set_state(v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW);
   store_certificate(context, certificate, event.cause(), represented);

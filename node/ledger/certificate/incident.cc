@@ -33,9 +33,9 @@ Result<void> check_incident(const Context& context, const v1::IncidentReport& ev
   if (context.transaction.contains(key_of<v1::CertificateRecord>(event.number())))
     return fail(Reason::KNOWN_CERTIFICATE, "number",
                 concat({"the certificate ", event.number(),
-                        " exists, but an incident report is only for numbers that were never issued. To report a "
-                        "second printed certificate with this number, run `kimberlite cert report-duplicate`. To stop "
-                        "the goods, the importing office can hold, refuse or seize them."}));
+                        " exists, but an incident report is only for numbers that were never issued"}),
+                "To report a second printed certificate with this number, run `kimberlite cert report-duplicate`. To "
+                "stop the goods, the importing office can hold, refuse or seize them.");
   if (event.weight_centicarats() < 0 || event.weight_centicarats() > kWeightMaxCenticarats)
     return require_weight(event.weight_centicarats());
   return require_received_value(event.value_cents());

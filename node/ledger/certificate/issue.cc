@@ -64,8 +64,8 @@ Result<OriginSet> stated_origins(const v1::CertificateIssue& event) {
   if (event.origin().empty()) return listed;
   if (listed.empty() || listed.single() == event.origin()) return OriginSet{{event.origin()}, false};
   return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
-              concat({"the origin is ", event.origin(), ", but the list of origins is ", listed.to_string(),
-                      ". Give either the only origin or the list."}));
+              concat({"the origin is ", event.origin(), ", but the list of origins is ", listed.to_string()}),
+              "Give either the only origin or the list.");
 }
 
 std::string origin_field(const v1::CertificateIssue& event) {
@@ -74,36 +74,33 @@ std::string origin_field(const v1::CertificateIssue& event) {
 
 Result<void> prove_production(const Context& context, const v1::CertificateIssue& event, const OriginSet& stated) {
   if (event.allocated())
-    return fail(Reason::ORIGIN_NOT_PROVEN, "allocated",
-                "only a re-export has sources to allocate. Omit this field, or set the basis to reexport.");
+    return fail(Reason::ORIGIN_NOT_PROVEN, "allocated", "only a re-export has sources to allocate",
+                "Omit this field, or set the basis to reexport.");
   if (event.sources_size() != 0)
     return fail(Reason::ORIGIN_NOT_PROVEN, "sources",
-                "a certificate for production (diamonds mined in your own territory) must not list sources. Remove the "
-                "sources, or set the basis to reexport.");
+                "a certificate for production (diamonds mined in your own territory) must not list sources",
+                "Remove the sources, or set the basis to reexport.");
   if (stated.empty() || stated.has_unknown)
     return fail(Reason::ORIGIN_NOT_PROVEN, stated.has_unknown ? "unknown_origin" : "origin",
-                concat({"a certificate for production (diamonds mined in your own territory) needs an origin. Give the "
-                        "territory of ",
-                        context.signer.party(), " where the diamonds were mined."}));
+                "a certificate for production (diamonds mined in your own territory) needs an origin",
+                concat({"Give the territory of ", context.signer.party(), " where the diamonds were mined."}));
   for (const std::string& origin : stated.known)
     if (territory_holder(context, origin) != context.signer.party())
       return fail(Reason::ORIGIN_NOT_PROVEN, origin_field(event),
                   concat({"for diamonds that you export as your own production, the origin must be a territory of ",
-                          context.signer.party(), ", but is \"", origin,
-                          "\". Correct the origin, or set the basis to reexport."}));
+                          context.signer.party(), ", but is \"", origin, "\""}),
+                  "Correct the origin, or set the basis to reexport.");
   return {};
 }
 
 Result<OriginSet> prove_reexport(Context& context, const v1::CertificateIssue& event, const OriginSet& stated) {
   // Allocated sources say nothing about the stones, so they must not supply the origins.
   if (event.allocated() && stated.empty())
-    return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
-                "a re-export with allocated sources must state its origins. Give those that the trader declared, or "
-                "state that they are unknown.");
+    return fail(Reason::ORIGIN_NOT_PROVEN, "origins", "a re-export with allocated sources must state its origins",
+                "Give those that the trader declared, or state that they are unknown.");
   if (event.sources().empty() && context.has(RulesFeature::kFurtherOrigins))
-    return fail(Reason::SOURCES_NOT_EQUAL, "sources",
-                "a re-export needs the lots that the goods came from. Name them, or let your client take the oldest "
-                "(allocated).");
+    return fail(Reason::SOURCES_NOT_EQUAL, "sources", "a re-export needs the lots that the goods came from",
+                "Name them, or let your client take the oldest (allocated).");
   const EmbargoCheck check = is_past_reexport(context, event) ? EmbargoCheck::kByCaller : EmbargoCheck::kToday;
   TRY_ASSIGN(OriginSet proven,
              draw_sources(context, event.sources(), event.weight_centicarats(), StockUse::kReexport, check));
@@ -112,17 +109,16 @@ Result<OriginSet> prove_reexport(Context& context, const v1::CertificateIssue& e
     if (may_add ? proven.without(listed).empty() : listed == proven) return listed;
     return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
                 concat({"the list of origins (", listed.to_string(), may_add ? ") must include" : ") must equal",
-                        " the origins of the sources (", proven.to_string(),
-                        "). Correct the list or the sources, or omit the list."}));
+                        " the origins of the sources (", proven.to_string(), ")"}),
+                "Correct the list or the sources, or omit the list.");
   }
   // Released clients state no list. Their mixed parcels still get all origins of their sources.
   const std::string single = proven.single();
   if (event.origin() == single) return proven;
   return fail(Reason::ORIGIN_NOT_PROVEN, "origin",
               concat({"the origin \"", event.origin(), "\" does not match the sources, ",
-                      single.empty() ? "which are of mixed origin. Leave the origin empty"
-                                     : "which all have the same origin. Set the origin to ",
-                      single, "."}));
+                      single.empty() ? "which are of mixed origin" : "which all have the same origin"}),
+              single.empty() ? "Leave the origin empty." : concat({"Set the origin to ", single, "."}));
 }
 
 /// Returns the origins of the goods, and draws the carats of a re-export from its sources.
@@ -131,8 +127,8 @@ Result<OriginSet> prove_origins(Context& context, const v1::CertificateIssue& ev
   if (!is_past_reexport(context, event)) TRY(require_no_embargo(context, stated, origin_field(event)));
   if (event.basis() == v1::BASIS_REEXPORT) return prove_reexport(context, event, stated);
   if (event.basis() != v1::BASIS_PRODUCTION)
-    return fail(Reason::ORIGIN_NOT_PROVEN, "basis",
-                "the basis is missing or invalid. Set it to production or reexport.");
+    return fail(Reason::ORIGIN_NOT_PROVEN, "basis", "the basis is missing or invalid",
+                "Set it to production or reexport.");
   TRY(prove_production(context, event, stated));
   return stated;
 }
@@ -173,10 +169,11 @@ void await_coapproval_if_monitored(const Context& context, v1::CertificateRecord
   *record.mutable_approvers() = measure->approvers();
 }
 
-std::string_view why_no_importer(const std::string& code) {
-  if (code == "HK") return " is not a participant itself. Hong Kong takes part through China, so enter CN.";
-  if (code == "LI") return " is not a participant itself. Liechtenstein takes part through Switzerland, so enter CH.";
-  return " is not currently a participant";
+Explanation why_no_importer(const std::string& code) {
+  if (code == "HK") return {"HK is not a participant itself", "Hong Kong takes part through China, so enter CN."};
+  if (code == "LI")
+    return {"LI is not a participant itself", "Liechtenstein takes part through Switzerland, so enter CH."};
+  return concat({code, " is not currently a participant"});
 }
 
 }  // namespace
@@ -185,7 +182,7 @@ Result<void> check_importer(const Context& context, const std::string& importer)
   if (importer == context.signer.party())
     return fail(Reason::INTRA_PARTICIPANT, "importer", concat({"the exporter and the importer are both ", importer}));
   if (!is_member(context, importer))
-    return fail(Reason::IMPORTER_NOT_PARTICIPANT, "importer", concat({importer, why_no_importer(importer)}));
+    return fail(Reason::IMPORTER_NOT_PARTICIPANT, "importer", why_no_importer(importer));
   if (const auto bar = trade_bar(context, importer))
     return fail(Reason::IMPORTER_EMBARGOED, "importer",
                 concat({"the measure ", bar->id(), " bars ", importer, " from trade"}));
@@ -218,8 +215,9 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   if (auto dates = require_dates(context, event.issue_day(), event.expiry_day(), late_days); !dates) {
     const bool is_late = dates.error().field == "issue_day" && event.issue_day() < today(context);
     if (is_late && late_days == 0)
-      dates.error().message +=
-          ". Correct the date or, to enter an older printed certificate, give the reason for the delay (late_cause).";
+      dates.error().message.add_remedy(
+          "Correct the date or, to enter an older printed certificate, give the reason for the delay" +
+          in_field("late_cause") + ".");
     return dates;
   }
   TRY_ASSIGN(const OriginSet origins, prove_origins(context, event));

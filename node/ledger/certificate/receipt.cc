@@ -26,8 +26,8 @@ Result<void> require_receivable(const Context& context, const v1::CertificateRec
   if (certificate.state() == v1::CERTIFICATE_STATE_ISSUED ||
       certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL)
     return fail(Reason::NOT_SHIPPED, "number",
-                concat({"the certificate is ", state_label(certificate.state()),
-                        " and has not been shipped. The exporter must record the shipment first."}));
+                concat({"the certificate is ", state_label(certificate.state()), " and has not been shipped"}),
+                "The exporter must record the shipment first.");
   // The schema also lists the confirmed states, in which the callers allow only a check or a correction.
   if (is_confirmed(certificate))
     return fail(Reason::WRONG_STATE, "number",
@@ -101,10 +101,6 @@ void confirm_with(const Context& context, v1::CertificateRecord& certificate, co
   certificate.clear_deliveries();
   certificate.set_receiving_body(std::string(office));
   if (context.has(RulesFeature::kUnconnectedParticipants)) certificate.set_receipt_vouched_by(v1::VOUCHER_IMPORTER);
-}
-
-std::string join_causes(std::string_view first, std::string_view second) {
-  return concat({first, first.empty() || second.empty() ? "" : "; ", second});
 }
 
 void clear_receipt(v1::CertificateRecord& certificate) {

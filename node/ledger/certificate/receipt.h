@@ -48,9 +48,6 @@ Result<void> require_no_excess(const Context& context, const v1::CertificateReco
 void confirm_with(const Context& context, v1::CertificateRecord& certificate, const ReceivedFigures& figures,
                   std::string_view office);
 
-/// Returns two reasons, either of which may be empty, as the cause of one history line.
-std::string join_causes(std::string_view first, std::string_view second);
-
 /// Removes the received figures from the certificate.
 void clear_receipt(v1::CertificateRecord& certificate);
 /// Like clear_receipt(), but also removes the confirming office and the ids of the supplements.

@@ -16,26 +16,25 @@ constexpr int kRestatementsMax = 3;
 /// Moves the trader's acknowledgement to the earlier ones, so that it can give a new one. If that acknowledgement alone
 /// confirmed the receipt, undoes the receipt.
 Result<void> retract_acknowledgement(const Context& context, v1::CertificateRecord& certificate) {
-  const auto refuse = [](std::string_view more) {
+  const auto refuse = [](std::string_view more, const Remedy& remedy = {}) {
     return fail(Reason::ALREADY_ACKNOWLEDGED, "number",
-                concat({"the importing trader has already acknowledged receipt", more}));
+                concat({"the importing trader has already acknowledged receipt", more}), remedy);
   };
   if (!context.has(RulesFeature::kRestatedAcknowledgements)) return refuse("");
   const bool comes_in_parts =
       certificate.state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT || !certificate.supplements().empty();
   if (is_confirmed(certificate) && !certificate.unchecked() && comes_in_parts)
-    return refuse(
-        ". Report each later delivery to the importing office, which records it. If you disagree with the office's "
-        "figures, dispute the receipt (event receipt.dispute).");
+    return refuse("",
+                  "Report each later delivery to the importing office, which records it. If you disagree with the "
+                  "office's figures, dispute the receipt (event receipt.dispute).");
   if (is_confirmed(certificate) && !certificate.unchecked())
-    return refuse(", and an office has confirmed it. If you disagree, dispute the receipt (event receipt.dispute).");
+    return refuse(", and an office has confirmed it", "If you disagree, dispute the receipt (event receipt.dispute).");
   if (is_confirmed(certificate) && (!can_hold_unchecked(certificate) || !certificate.supplements().empty()))
-    return refuse(
-        ", and a re-export, a write-off or a later delivery relies on it. Ask the importing office to check the "
-        "receipt.");
+    return refuse(", and a re-export, a write-off or a later delivery relies on it",
+                  "Ask the importing office to check the receipt.");
   if (certificate.earlier_acknowledgements_size() >= kRestatementsMax)
-    return refuse(concat({", and has corrected it ", std::to_string(kRestatementsMax),
-                          " times, which is the maximum. Give the right figures to the importing office."}));
+    return refuse(concat({", and has corrected it ", std::to_string(kRestatementsMax), " times, which is the maximum"}),
+                  "Give the right figures to the importing office.");
   *certificate.add_earlier_acknowledgements() = certificate.acknowledgement();
   if (!is_confirmed(certificate)) return {};
   clear_receipt(certificate);
@@ -76,8 +75,8 @@ Result<void> apply(Context& context, const v1::ReceiptAcknowledge& event) {
   TRY(require_receivable(context, certificate));
   TRY(require_valid_figures(context, figures));
   if (event.seals_intact() && event.seals_unreported())
-    return fail(Reason::FIELD_OUT_OF_RANGE, "seals_unreported",
-                "the seals cannot be both intact and unreported. Choose one.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "seals_unreported", "the seals cannot be both intact and unreported",
+                "Choose one.");
 
   v1::Acknowledgement& acknowledgement = *certificate.mutable_acknowledgement();
   acknowledgement.set_trader(context.signer.holder());

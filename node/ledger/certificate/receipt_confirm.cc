@@ -15,6 +15,7 @@
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/tolerance.h"
 #include "node/ledger/stock/balances.h"
+#include "node/ledger/stored_sentences.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "proto/base/decimal.h"
 
@@ -37,13 +38,12 @@ Result<void> require_acknowledgement(const Context& context, const v1::Certifica
   if (certificate.importer_trader().empty())
     return fail(Reason::ACKNOWLEDGEMENT_MISSING, "number",
                 concat({certificate.importer(),
-                        " requires the importing trader to acknowledge receipt first, but the certificate names none. "
-                        "Give a reason in the field \"cause\" to confirm without an acknowledgement."}));
+                        " requires the importing trader to acknowledge receipt first, but the certificate names none"}),
+                "Give a reason in the field \"cause\" to confirm without an acknowledgement.");
   return fail(Reason::ACKNOWLEDGEMENT_MISSING, "number",
               concat({certificate.importer(), " requires the importing trader to acknowledge receipt first, and ",
-                      certificate.importer_trader(),
-                      " has not done so. Wait for the acknowledgement, or give a reason in the field \"cause\" to "
-                      "confirm without it."}));
+                      certificate.importer_trader(), " has not done so"}),
+              "Wait for the acknowledgement, or give a reason in the field \"cause\" to confirm without it.");
 }
 
 /// Checks a receipt that only the trader has confirmed against the weight that the office measured. If the two weights
@@ -62,12 +62,12 @@ Result<void> check_importers_receipt(const Context& context, v1::CertificateReco
   }
   if (!can_hold_unchecked(certificate))
     return fail(Reason::WRONG_STATE, "weight_centicarats",
-                concat({"the weight does not agree with the trader's receipt of ", format_hundredths(stated),
-                        " ct. Your figures cannot replace the trader's, because ", describe_use(certificate),
-                        " from this shipment. Check the weight. If it is correct",
-                        context.has(RulesFeature::kCorrections)
-                            ? ", change the receipt (event correct.receipt)."
-                            : " and those re-exports have not been shipped, void their certificates and try again."}));
+                concat({"the weight does not agree with the trader's receipt of ", format_hundredths(stated), " ct"}),
+                concat({"Your figures cannot replace the trader's, because ", describe_use(certificate),
+                        " from this shipment. Check the weight. If it is correct"}) +
+                    (context.has(RulesFeature::kCorrections)
+                         ? ", change the receipt" + by_correction("correct.receipt") + "."
+                         : " and those re-exports have not been shipped, void their certificates and try again."));
   hold_unchecked(certificate);
   return {};
 }
@@ -86,10 +86,10 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
   if (context.signer.party() != certificate.importer() && is_unconnected(context, certificate.importer()))
     return fail(Reason::NOT_CONNECTED, "number",
-                concat({"the importer, ", certificate.importer(),
-                        ", does not use this ledger. Record its import confirmation instead (event receipt.record)."}));
+                concat({"the importer, ", certificate.importer(), ", does not use this ledger"}),
+                "Record its import confirmation instead (event receipt.record).");
   TRY(require_named_office(context.signer, event.body()));
-  const std::string causes = join_causes(event.cause(), event.late_cause());
+  const std::string causes = stored_sentences::join_causes(event.cause(), event.late_cause());
   if (context.has(RulesFeature::kCorrections) && certificate.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY) {
     TRY(adopt_receipt(context, certificate, event));
     store_certificate(context, certificate, causes);
@@ -106,9 +106,8 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   TRY(require_no_excess(context, certificate, figures.weight_centicarats));
   TRY(require_acknowledgement(context, certificate, event));
   if (certificate.presented_twice() && event.cause().empty())
-    return fail(Reason::DUPLICATE_NUMBER, "cause",
-                "another certificate with this number has been presented. Ask the exporter which one is genuine. If it "
-                "is this one, give the reason in the field \"cause\".");
+    return fail(Reason::DUPLICATE_NUMBER, "cause", "another certificate with this number has been presented",
+                "Ask the exporter which one is genuine. If it is this one, give the reason in the field \"cause\".");
   if (!verifies_used_receipt(context, certificate, event)) TRY(pass_bans(context, certificate, event.ban_exception()));
   note_measures(context, certificate);
 

@@ -19,14 +19,14 @@ namespace {
 Result<void> may_dispute_again(const Context& context, const v1::CertificateRecord& certificate,
                                std::int64_t stated_ms) {
   if (!context.has(RulesFeature::kCorrections) || stated_ms <= certificate.dispute().at_ms())
-    return fail(Reason::EXISTS_ALREADY, "number",
-                "a receipt can be disputed only once. Take any further objection to the importing office.");
+    return fail(Reason::EXISTS_ALREADY, "number", "a receipt can be disputed only once",
+                "Take any further objection to the importing office.");
   if (certificate.dispute().closed_ms() == 0)
-    return fail(Reason::EXISTS_ALREADY, "number",
-                "the earlier dispute is still open. Take any further objection to the importing office.");
+    return fail(Reason::EXISTS_ALREADY, "number", "the earlier dispute is still open",
+                "Take any further objection to the importing office.");
   if (certificate.ByteSizeLong() > kRepeatedRecordBytesMax)
-    return fail(Reason::RECORD_FULL, "number",
-                "the certificate has no space for another dispute. Take your objection to the importing office.");
+    return fail(Reason::RECORD_FULL, "number", "the certificate has no space for another dispute",
+                "Take your objection to the importing office.");
   return {};
 }
 
@@ -37,15 +37,13 @@ Result<void> apply(Context& context, const v1::ReceiptDispute& event) {
   TRY(require_importing_trader(context, certificate));
   TRY(require_state(context, certificate));
   if (certificate.unchecked())
-    return fail(
-        Reason::WRONG_STATE, "number",
-        "no office has confirmed this receipt yet. To correct your own figures, acknowledge the receipt again.");
+    return fail(Reason::WRONG_STATE, "number", "no office has confirmed this receipt yet",
+                "To correct your own figures, acknowledge the receipt again.");
   const std::int64_t stated_ms = std::max(certificate.received_ms(), certificate.receipt_changed_ms());
   if (certificate.has_dispute()) TRY(may_dispute_again(context, certificate, stated_ms));
   if (const TimeMs end{stated_ms + kDisputeDays * kDayMs}; context.now > end)
-    return fail(Reason::TOO_LATE, "number",
-                concat({"the deadline for disputing this receipt was ", format_time(end),
-                        ". Take your objection to the importing office."}));
+    return fail(Reason::TOO_LATE, "number", concat({"the deadline for disputing this receipt was ", format_time(end)}),
+                "Take your objection to the importing office.");
   certificate.clear_dispute();
   certificate.mutable_dispute()->set_cause(event.cause());
   certificate.mutable_dispute()->set_at_ms(context.now.value);
@@ -56,7 +54,7 @@ Result<void> apply(Context& context, const v1::ReceiptDispute& event) {
 Result<void> apply(Context& context, const v1::ReceiptCloseDispute& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
   if (!certificate.has_dispute() || certificate.dispute().closed_ms() != 0)
-    return fail(Reason::WRONG_STATE, "number", "this certificate has no open dispute. Check the number.");
+    return fail(Reason::WRONG_STATE, "number", "this certificate has no open dispute", "Check the number.");
   v1::Dispute& dispute = *certificate.mutable_dispute();
   dispute.set_closed_by(context.signer.holder());
   dispute.set_decision(event.cause());

@@ -18,14 +18,12 @@ Result<void> check_further_hold(const v1::CertificateRecord& certificate, const 
   if (certificate.state() != v1::CERTIFICATE_STATE_HELD) return {};
   if (event.measured_centicarats() == 0 && event.counted_parcels() == 0 &&
       event.seal_condition() == v1::SEAL_CONDITION_UNSPECIFIED)
-    return fail(
-        Reason::WRONG_STATE, "number",
-        "the goods are already on hold. Hold them again only to state the weight, parcels or seals that you found.");
+    return fail(Reason::WRONG_STATE, "number", "the goods are already on hold",
+                "Hold them again only to state the weight, parcels or seals that you found.");
   const std::vector<CertificateStep> steps = steps_of(certificate);
   if (steps.empty() || !has_measurement(steps.back().entry)) return {};
-  return fail(Reason::WRONG_STATE, "number",
-              "the hold already states what the office found. If that is wrong, undo the hold (event correct.undo), "
-              "and enter it again.");
+  return fail(Reason::WRONG_STATE, "number", "the hold already states what the office found",
+              "If that is wrong, undo the hold" + by_correction("correct.undo") + ", and enter it again.");
 }
 
 }  // namespace
@@ -36,15 +34,14 @@ Result<void> apply(Context& context, const v1::ReceiptHold& event) {
     hold_unchecked(certificate);
   } else {
     if (is_confirmed(certificate))
-      return fail(
-          Reason::WRONG_STATE, "number",
-          concat({"the receipt was already confirmed by ",
-                  certificate.unchecked() ? "the importing trader" : certificate.receiving_body(),
-                  ". If a re-export or a write-off already uses these goods, they cannot be held. Otherwise, the "
-                  "confirming office must first ",
-                  context.has(RulesFeature::kCorrections)
-                      ? "undo its receipt (event correct.undo)."
-                      : "withdraw its receipt (event receipt.withdraw), before the deadline for withdrawals."}));
+      return fail(Reason::WRONG_STATE, "number",
+                  concat({"the receipt was already confirmed by ",
+                          certificate.unchecked() ? "the importing trader" : certificate.receiving_body()}),
+                  "If a re-export or a write-off already uses these goods, they cannot be held. Otherwise, the "
+                  "confirming office must first " +
+                      (context.has(RulesFeature::kCorrections)
+                           ? "undo its receipt" + by_correction("correct.undo") + "."
+                           : "withdraw its receipt (event receipt.withdraw), before the deadline for withdrawals."));
     TRY(require_state(context, certificate));
     TRY(check_further_hold(certificate, event));
     certificate.set_state(v1::CERTIFICATE_STATE_HELD);

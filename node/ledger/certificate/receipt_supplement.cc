@@ -11,6 +11,7 @@
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/lookups/amounts.h"
+#include "node/ledger/stored_sentences.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "proto/base/decimal.h"
 
@@ -21,13 +22,13 @@ Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
   if (context.has(RulesFeature::kSupplementNeedsId) && event.id().empty())
     return fail(Reason::MISSING_FIELD, "id",
                 "a supplement (goods that arrive later to complete a short delivery) needs an id, so that it cannot be "
-                "counted twice. Give this delivery an id that you have not used for this certificate.");
+                "counted twice",
+                "Give this delivery an id that you have not used for this certificate.");
   auto& supplements = *certificate.mutable_supplements();
   if (std::ranges::find(supplements, event.id()) != supplements.end())
-    return fail(
-        Reason::EXISTS_ALREADY, "id",
-        "the supplement " + event.id() +
-            " was already added to the goods received under this certificate. For a further delivery, use another id.");
+    return fail(Reason::EXISTS_ALREADY, "id",
+                "the supplement " + event.id() + " was already added to the goods received under this certificate",
+                "For a further delivery, use another id.");
   TRY(require_state(context, certificate));
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
   TRY(require_valid_figures(context, figures));
@@ -61,7 +62,7 @@ Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
   }
   if (!is_incomplete(context, certificate, {*weight, *value, parcels}))
     certificate.set_state(v1::CERTIFICATE_STATE_CONFIRMED);
-  store_certificate(context, certificate, join_causes(event.late_cause(), event.ban_exception()));
+  store_certificate(context, certificate, stored_sentences::join_causes(event.late_cause(), event.ban_exception()));
   return {};
 }
 

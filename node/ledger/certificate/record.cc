@@ -45,22 +45,22 @@ Result<v1::CertificateRecord> load_certificate(const Context& context, std::stri
   std::optional<v1::CertificateRecord> certificate = context.transaction.find<v1::CertificateRecord>(number);
   if (certificate) return *std::move(certificate);
   if (const auto id = own_recording_id(context, number))
-    return fail(Reason::UNKNOWN_CERTIFICATE, "number",
-                concat({"the certificate ", number, " was recorded from paper. Name it by its id, ", *id, "."}));
+    return fail(Reason::UNKNOWN_CERTIFICATE, "number", concat({"the certificate ", number, " was recorded from paper"}),
+                concat({"Name it by its id, ", *id, "."}));
   if (context.has(RulesFeature::kCorrections)) {
     const v1::RecordingsRecord recordings = recordings_of(context.transaction, printed_number_of(number));
     for (const v1::PendingCorrection& entry : recordings.proposals().pending())
       if (entry.participant() == context.signer.party() && context.now.value < entry.until_ms())
-        return fail(Reason::UNKNOWN_CERTIFICATE, "number",
-                    concat({number, " is not recorded yet. The correction ", entry.id(),
-                            " records it once it has all its signatures (event correct.sign)."}));
+        return fail(Reason::UNKNOWN_CERTIFICATE, "number", concat({number, " is not recorded yet"}),
+                    concat({"The correction ", entry.id(), " records it once it has all its signatures"}) +
+                        by_correction("correct.sign") + ".");
   }
   if (context.has(RulesFeature::kUnconnectedParticipants) && is_certificate_number(number))
     if (const std::string exporter = prefix_holder(context, number); is_unconnected(context, exporter))
       return fail(
           Reason::UNKNOWN_CERTIFICATE, "number",
-          concat({exporter, " does not use this ledger, and ", context.signer.party(), " has not recorded ", number,
-                  ". The importing office must record the printed certificate first ", "(event cert.record)."}));
+          concat({exporter, " does not use this ledger, and ", context.signer.party(), " has not recorded ", number}),
+          "The importing office must record the printed certificate first (event cert.record).");
   return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(number));
 }
 

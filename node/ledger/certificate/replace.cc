@@ -43,23 +43,22 @@ Result<void> check_despite_restriction(const Context& context, const v1::Certifi
   const std::string importer = acting_participant(context, lost.importer());
   if (bar.reason == Reason::TOO_COSTLY || !is_member(context, context.signer.party()) || !is_member(context, importer))
     return std::unexpected(bar);
-  const auto refuse = [&](const char* field, std::string_view advice) {
-    return fail(bar.reason, field, concat({"these goods could not be exported today, ", advice}));
+  const auto refuse = [&](const char* field, std::string_view consequence, const Remedy& remedy) {
+    return fail(bar.reason, field, concat({"these goods could not be exported today, ", consequence}), remedy);
   };
   const auto may_leave = [&](const Context& then) { return require_goods_may_leave(then, lost); };
   if (!require_allowed_during(context, day_of_shipment(lost), "", may_leave))
-    return refuse("replaces", "nor on their date of shipment. Ask the importer to hold them if they arrive.");
+    return refuse("replaces", "nor on their date of shipment", "Ask the importer to hold them if they arrive.");
   if (is_unconnected(context, importer))
-    return refuse("replaces",
-                  "and the importer is not connected, so a second certificate could be used for other goods. Undo the "
-                  "loss (event correct.undo), and send the importing authority a copy of the first.");
+    return refuse(
+        "replaces", "and the importer is not connected, so a second certificate could be used for other goods",
+        "Undo the loss" + by_correction("correct.undo") + ", and send the importing authority a copy of the first.");
   if (lost.expiry_day() <= today(context))
-    return refuse("replaces",
-                  "so the certificate's validity cannot be renewed. The importer can still record the arrival under "
-                  "the lost number (event cert.arrive).");
+    return refuse("replaces", "so the certificate's validity cannot be renewed",
+                  "The importer can still record the arrival under the lost number (event cert.arrive).");
   if (expiry_day <= lost.expiry_day()) return {};
-  return refuse("expiry_day", concat({"so the replacement must expire with the lost certificate. Give the expiry date ",
-                                      format_date(lost.expiry_day()), "."}));
+  return refuse("expiry_day", "so the replacement must expire with the lost certificate",
+                concat({"Give the expiry date ", format_date(lost.expiry_day()), "."}));
 }
 
 Result<void> check_replacement(const Context& context, const v1::CertificateRecord& lost,
@@ -101,9 +100,8 @@ Result<void> apply(Context& context, const v1::CertificateReplace& event) {
   // The search for an export note has a limit, and the goods must not lose their mines.
   if (context.has(RulesFeature::kClosuresFollowNotes) && find_export_note(context.transaction, lost) &&
       !find_export_note(context.transaction, record))
-    return fail(Reason::RECORD_FULL, "replaces",
-                "this certificate has been replaced too often to keep its export note. If the goods or the certificate "
-                "are found, undo the loss (event correct.undo).");
+    return fail(Reason::RECORD_FULL, "replaces", "this certificate has been replaced too often to keep its export note",
+                "If the goods or the certificate are found, undo the loss" + by_correction("correct.undo") + ".");
   store_certificate(context, record);
   update_duplicate_flags(context, event.number());
 

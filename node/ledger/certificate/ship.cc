@@ -37,8 +37,9 @@ Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certi
   if (certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL)
     return fail(Reason::CO_APPROVAL_MISSING, "number",
                 "this export is monitored under a measure (a restriction on the exporter's trade), and no expert has "
-                "co-approved it. Ask one of the experts named in the measure to approve the export. If approval was "
-                "denied, void the certificate.");
+                "co-approved it",
+                "Ask one of the experts named in the measure to approve the export. If approval was denied, void the "
+                "certificate.");
   TRY(require_state(context, certificate));
   const bool may_be_any_age = is_correction || certificate.corrections() > 0 ||
                               (certificate.basis() == v1::BASIS_REEXPORT && !certificate.late_cause().empty());

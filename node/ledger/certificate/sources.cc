@@ -39,10 +39,11 @@ Result<void> require_drawable(const Context& context, std::string_view holder, s
     return fail(Reason::SOURCE_NOT_HELD, "number",
                 concat({"the source ", source.number(), " belongs to ", holder, ", not to ", context.signer.party()}));
   if (source.weight_centicarats() <= 0 || source.weight_centicarats() > balance)
-    return fail(Reason::SOURCE_OVERDRAWN, "weight_centicarats",
-                concat({"the weight drawn from ", source.number(), " must be greater than 0 and at most the remaining ",
-                        format_hundredths(balance), " ct, but is ", format_hundredths(source.weight_centicarats()),
-                        " ct. Correct the weight, or take the missing carats from another source."}));
+    return fail(
+        Reason::SOURCE_OVERDRAWN, "weight_centicarats",
+        concat({"the weight drawn from ", source.number(), " must be greater than 0 and at most the remaining ",
+                format_hundredths(balance), " ct, but is ", format_hundredths(source.weight_centicarats()), " ct"}),
+        "Correct the weight, or take the missing carats from another source.");
   return {};
 }
 
@@ -57,14 +58,15 @@ Result<OriginSet> draw_import(Context& context, v1::CertificateRecord import, co
     return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
                 concat({"the source ", source.number(), " is ", state_label(import.state()),
                         ", but its receipt must be confirmed before the goods can be ",
-                        use == StockUse::kReexport ? "re-exported" : "written off", ". Use another source ",
-                        "or, if you have received and accepted these goods, confirm their receipt first."}));
+                        use == StockUse::kReexport ? "re-exported" : "written off"}),
+                "Use another source or, if you have received and accepted these goods, confirm their receipt first.");
   const std::int64_t balance = remaining_centicarats(import);
   TRY(require_drawable(context, import.importer(), balance, source));
   if (import.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY)
     return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
                 concat({"the exporter recorded the receipt of ", source.number(), " before ", import.importer(),
-                        " connected, so it cannot be a source. Draw these goods from your opening stock.",
+                        " connected, so it cannot be a source"}),
+                concat({"Draw these goods from your opening stock.",
                         is_adoptable(context, import)
                             ? " If they are not part of it, confirm the receipt with a reason (event receipt.confirm)."
                         : context.has(RulesFeature::kCorrections)
@@ -75,10 +77,11 @@ Result<OriginSet> draw_import(Context& context, v1::CertificateRecord import, co
                 concat({"the exporter, ", import.exporter(), ", contests the source ", source.number()}));
   if (const std::int64_t frozen = frozen_centicarats(import);
       use == StockUse::kReexport && source.weight_centicarats() > balance - frozen)
-    return fail(Reason::SOURCE_FROZEN, "weight_centicarats",
-                concat({"only ", format_hundredths(balance - frozen), " ct of ", source.number(),
-                        " can be drawn, because a correction added carats after ", import.exporter(),
-                        " had connected. Ask it to attest the record (event cert.attest)."}));
+    return fail(
+        Reason::SOURCE_FROZEN, "weight_centicarats",
+        concat({"only ", format_hundredths(balance - frozen), " ct of ", source.number(),
+                " can be drawn, because a correction added carats after ", import.exporter(), " had connected"}),
+        "Ask it to attest the record (event cert.attest).");
   add_use(context, source.number(), import, use, source.weight_centicarats());
   return origins_of(import);
 }
@@ -89,12 +92,13 @@ Result<OriginSet> draw_any(Context& context, const v1::Source& source, StockUse 
   if (auto import = context.transaction.find<v1::CertificateRecord>(source.number()))
     return draw_import(context, *std::move(import), source, use);
   if (const auto id = own_recording_id(context, source.number()))
-    return fail(Reason::SOURCE_UNKNOWN, "number",
-                concat({"the source ", source.number(), " was recorded from paper. Name it by its id, ", *id, "."}));
+    return fail(Reason::SOURCE_UNKNOWN, "number", concat({"the source ", source.number(), " was recorded from paper"}),
+                concat({"Name it by its id, ", *id, "."}));
   return fail(Reason::SOURCE_UNKNOWN, "number",
               concat({"the source ", source.number(),
                       " is not on the ledger, either as a certificate or as a lot of opening stock (diamonds that a "
-                      "participant had when it joined). Check the source's number."}));
+                      "participant had when it joined)"}),
+              "Check the source's number.");
 }
 
 }  // namespace

@@ -54,15 +54,13 @@ Result<void> apply(Context& context, const v1::TechnicalIssue& event) {
   if (context.transaction.contains(key) && !(context.has(RulesFeature::kCorrections) &&
                                              context.transaction.load<v1::TechnicalRecord>(key).value().cancelled()))
     return fail(Reason::DUPLICATE_NUMBER, "technical",
-                concat({"the technical certificate ", event.technical(),
-                        " is already on the ledger. To return these refused goods, use a technical certificate number "
-                        "that has never been used."}));
+                concat({"the technical certificate ", event.technical(), " is already on the ledger"}),
+                "To return these refused goods, use a technical certificate number that has never been used.");
 
   if (context.has(RulesFeature::kTechnicalNumberNeedsOwnPrefix) && prefix_holder(context, event.technical()) != issuer)
     return fail(
-        Reason::PREFIX_MISMATCH, "technical",
-        concat({"the prefix of this number is not assigned to ", issuer, ". Use ",
-                is_recorded ? "the importer's" : "your own participant's",
+        Reason::PREFIX_MISMATCH, "technical", concat({"the prefix of this number is not assigned to ", issuer}),
+        concat({"Use ", is_recorded ? "the importer's" : "your own participant's",
                 " prefix in the number of the technical certificate (the document for returning refused goods)."}));
 
   v1::TechnicalRecord technical;
@@ -84,9 +82,9 @@ Result<void> apply(Context& context, const v1::TechnicalClose& event) {
   std::optional<v1::TechnicalRecord> technical = context.transaction.load<v1::TechnicalRecord>(key);
   if (!technical || technical->cancelled() || technical->number() != event.number())
     return fail(Reason::WRONG_STATE, "technical",
-                concat({"no technical certificate ", event.technical(), " was issued for ", event.number(),
-                        ". Check both numbers. The technical certificate is the document that the importer issued to ",
-                        "return the refused goods."}));
+                concat({"no technical certificate ", event.technical(), " was issued for ", event.number()}),
+                "Check both numbers. The technical certificate is the document that the importer issued to return the "
+                "refused goods.");
   TRY(require_state(context, certificate));
 
   technical->set_closed(true);

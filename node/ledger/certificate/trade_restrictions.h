@@ -15,6 +15,10 @@ namespace kimberlite::ledger {
 /// Fails with ORIGIN_EMBARGOED in `field` if an embargo covers one of the origins.
 Result<void> require_no_embargo(const Context& context, const OriginSet& origins, std::string_view field);
 
+/// Returns the stored sentence for what require_may_trade() or require_no_ban() finds, or nullopt if both pass.
+/// REQUIRES: the certificate was recorded from paper, so that it states no zone of mining.
+std::optional<std::string> restriction_on_recorded(const Context& context, const v1::CertificateRecord& record);
+
 /// Checks that the goods may be shipped now. Since issue, either party may have left the scheme, or a measure may have
 /// been imposed on the exporter, the importer or the origin. Goods that are already shipped may still be received.
 /// Fails with NOT_A_PARTICIPANT, EXPORTER_EMBARGOED, IMPORTER_NOT_PARTICIPANT, IMPORTER_EMBARGOED, ORIGIN_EMBARGOED or

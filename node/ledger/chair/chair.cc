@@ -20,11 +20,13 @@ v1::ChairRecord load_chair(const Context& context) {
 }
 
 Result<void> check_eligible(const Context& context, const std::string& code) {
-  const auto refuse = [&](std::string_view why) { return fail(Reason::NOT_ELIGIBLE, "code", concat({code, why})); };
-  if (!is_member(context, code)) return refuse(" is not currently a participant. Name a current participant.");
+  const auto refuse = [&](std::string_view why, const Remedy& remedy) {
+    return fail(Reason::NOT_ELIGIBLE, "code", concat({code, why}), remedy);
+  };
+  if (!is_member(context, code)) return refuse(" is not currently a participant", "Name a current participant.");
   TRY(require_connected(context, code, "code"));
   if (const auto measure = trade_bar(context, code))
-    return refuse(concat({" is barred from trade by the measure ", measure->id(), ". Name another participant."}));
+    return refuse(concat({" is barred from trade by the measure ", measure->id()}), "Name another participant.");
   return {};
 }
 
@@ -35,8 +37,8 @@ Result<void> apply(Context& context, const v1::ChairSelectVice& event) {
   TRY(check_eligible(context, event.code()));
   v1::ChairRecord record = load_chair(context);
   if (event.code() == record.chair() || event.code() == record.vice_chair())
-    return fail(Reason::NOT_ELIGIBLE, "code",
-                concat({event.code(), " is already the Chair or the Vice-Chair. Name another participant."}));
+    return fail(Reason::NOT_ELIGIBLE, "code", concat({event.code(), " is already the Chair or the Vice-Chair"}),
+                "Name another participant.");
   if (context.has(RulesFeature::kViceChairSelectionNeedsMotion) || !event.motion().empty())
     TRY(use_adopted_motion(context, event));
   // The office of Vice-Chair can become vacant during the year, as it did in 2025. It is then filled at once.
@@ -57,18 +59,17 @@ Result<void> apply(Context& context, const v1::ChairHandover& event) {
       TRY(require_chair(context));
     if (year <= record.term())
       return fail(Reason::TERM_NOT_ENDED, "",
-                  concat({record.chair(), " is the Chair until the end of ", std::to_string(record.term()),
-                          ". Wait until then. To replace the Chair earlier, the participants must adopt a motion with "
-                          "the subject chair:CODE, where CODE is the new Chair's code."}));
+                  concat({record.chair(), " is the Chair until the end of ", std::to_string(record.term())}),
+                  "Wait until then. To replace the Chair earlier, the participants must adopt a motion with the "
+                  "subject chair:CODE, where CODE is the new Chair's code.");
     if (event.code() != record.vice_chair())
-      return fail(
-          Reason::NOT_VICE_CHAIR, "code",
-          record.vice_chair().empty()
-              ? std::string("there is no Vice-Chair to hand over to. To choose the next Chair, the participants must "
-                            "adopt a motion with the subject chair:CODE, where CODE is the new Chair's code.")
-              : concat({"the Vice-Chair is ", record.vice_chair(),
-                        ". Hand over to the Vice-Chair. To choose another Chair, the participants must adopt a motion "
-                        "with the subject chair:CODE, where CODE is the new Chair's code."}));
+      return fail(Reason::NOT_VICE_CHAIR, "code",
+                  record.vice_chair().empty() ? "there is no Vice-Chair to hand over to"
+                                              : concat({"the Vice-Chair is ", record.vice_chair()}),
+                  concat({record.vice_chair().empty() ? "To choose the next Chair"
+                                                      : "Hand over to the Vice-Chair. To choose another Chair",
+                          ", the participants must adopt a motion with the subject chair:CODE, where CODE is the new "
+                          "Chair's code."}));
     TRY(check_eligible(context, event.code()));
   } else {
     TRY(require_representative(context));

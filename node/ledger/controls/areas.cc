@@ -25,8 +25,8 @@ Result<void> apply(Context& context, const v1::AreaClose& event) {
   TRY(require_participant(context));
   v1::ClosedAreasRecord areas = load_closed_areas(context, context.signer.party());
   if (find_closure(context, areas, event.zone()) != areas.mutable_closures()->end())
-    return fail(Reason::EXISTS_ALREADY, "zone",
-                concat({"the area ", event.zone(), " is already closed. No action is needed."}));
+    return fail(Reason::EXISTS_ALREADY, "zone", concat({"the area ", event.zone(), " is already closed"}),
+                "No action is needed.");
   if (areas.closures_size() >= kClosuresMax)
     return fail(Reason::RECORD_FULL, "zone",
                 concat({"the participant has already recorded the maximum of ", std::to_string(kClosuresMax),
@@ -45,9 +45,8 @@ Result<void> apply(Context& context, const v1::AreaOpen& event) {
   v1::ClosedAreasRecord areas = load_closed_areas(context, context.signer.party());
   const auto closure = find_closure(context, areas, event.zone());
   if (closure == areas.mutable_closures()->end())
-    return fail(Reason::NOT_FOUND, "zone",
-                concat({context.signer.party(), " has no closed area named ", event.zone(),
-                        ". Check the name of the mining area that you want to reopen."}));
+    return fail(Reason::NOT_FOUND, "zone", concat({context.signer.party(), " has no closed area named ", event.zone()}),
+                "Check the name of the mining area that you want to reopen.");
   closure->set_to_ms(context.now.value);
   closure->set_opened_because(event.cause());
   context.transaction.store(key_of<v1::ClosedAreasRecord>(areas.participant()), areas);

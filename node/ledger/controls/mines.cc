@@ -37,8 +37,8 @@ Result<std::vector<MinedGoods>> mines_behind(const Transaction& records, const N
   for (enqueue(draws); !queue.empty(); queue.pop_front()) {
     if (!records.check_work())
       return fail(Reason::TOO_COSTLY, "sources",
-                  "the goods come from too many notes to check them against the closed areas. Send this event by "
-                  "itself, or divide the goods so that each part comes from fewer purchases.");
+                  "the goods come from too many notes to check them against the closed areas",
+                  "Send this event by itself, or divide the goods so that each part comes from fewer purchases.");
     const auto note = records.find<v1::TradeNoteRecord>(queue.front());
     if (!note) continue;
     enqueue(note->sources());
@@ -63,7 +63,8 @@ Result<void> require_mines_open(const Context& context, std::string_view partici
       if (closure_applies(context, closure) && is_same_area(participant, closure.zone(), mine.area))
         return fail(Reason::ZONE_NOT_ALLOWED, "sources",
                     concat({"the goods include diamonds from the closed area ", closure.zone(), " (production note ",
-                            mine.note, "). They cannot be sold or exported until the area is reopened."}));
+                            mine.note, ")"}),
+                    "They cannot be sold or exported until the area is reopened.");
   }
   return {};
 }

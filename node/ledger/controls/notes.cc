@@ -37,18 +37,19 @@ Result<void> require_signed(const Context& context, const v1::TradeNoteRecord& n
   if (note.kind() != kPurchase || note.signed_ms() != 0) return {};
   const auto controls = context.transaction.find<v1::ControlsRecord>(note.participant());
   if (!controls || !controls->buyers_sign() || note.noted_ms() < controls->from_ms()) return {};
-  return fail(
-      Reason::WRONG_STATE, "sources",
-      concat({"the buyer ", note.holder(), " has not signed the purchase note ", note.id(),
-              ", which records the purchase of these goods. The buyer must sign it first (event purchase.sign)."}));
+  return fail(Reason::WRONG_STATE, "sources",
+              concat({"the buyer ", note.holder(), " has not signed the purchase note ", note.id(),
+                      ", which records the purchase of these goods"}),
+              "The buyer must sign it first (event purchase.sign).");
 }
 
 Result<void> check_new(const Context& context, const std::string& id) {
   if (!context.transaction.contains(key_of<v1::TradeNoteRecord>(id))) return {};
-  return fail(Reason::EXISTS_ALREADY, "id",
-              concat({"the production or purchase note ", id, " is already on the ledger. ",
-                      context.has(RulesFeature::kCorrections) ? "To change it, correct it (event correct.note). " : "",
-                      "For a new note, use another id."}));
+  return fail(
+      Reason::EXISTS_ALREADY, "id", concat({"the production or purchase note ", id, " is already on the ledger"}),
+      (context.has(RulesFeature::kCorrections) ? "To change it, correct it" + by_correction("correct.note") + ". "
+                                               : "") +
+          "For a new note, use another id.");
 }
 
 /// Loads a certificate that the signer's participant exports. Fails with UNKNOWN_CERTIFICATE or WRONG_PARTY.
@@ -67,11 +68,11 @@ bool is_production(const v1::CertificateRecord& certificate) {
 
 Result<void> require_covered(const Context& context, const v1::TradeNoteRecord& note) {
   if (licence_covers(context.transaction.find<v1::LicenceRecord>(note.licence()).value(), note)) return {};
-  return fail(
-      Reason::WRONG_STATE, "sources",
-      concat(
-          {"the licence ", note.licence(), " was cancelled or corrected, and no longer covers the note ", note.id(),
-           ". Give the note its true licence (event correct.note), or correct the licence (event correct.licence)."}));
+  return fail(Reason::WRONG_STATE, "sources",
+              concat({"the licence ", note.licence(), " was cancelled or corrected, and no longer covers the note ",
+                      note.id()}),
+              "Give the note its true licence" + by_correction("correct.note") + ", or correct the licence" +
+                  by_correction("correct.licence") + ".");
 }
 
 /// A replacement whose shipment was undone keeps the note of the lost certificate.
@@ -112,21 +113,21 @@ Result<std::int64_t> draw_notes(Context& context, const NoteDraws& sources) {
     auto note = context.transaction.find<v1::TradeNoteRecord>(source.note());
     if (!note)
       return fail(Reason::NOT_FOUND, "sources",
-                  concat({"the production or purchase note ", source.note(),
-                          " is not on the ledger. Check the ids in the list of sources."}));
+                  concat({"the production or purchase note ", source.note(), " is not on the ledger"}),
+                  "Check the ids in the list of sources.");
     if (note->participant() != context.signer.party())
       return fail(Reason::WRONG_PARTY, "sources",
-                  concat({"the note ", source.note(), " belongs to another participant, ", note->participant(),
-                          ". Use only your own participant's production or purchase notes as sources."}));
+                  concat({"the note ", source.note(), " belongs to another participant, ", note->participant()}),
+                  "Use only your own participant's production or purchase notes as sources.");
     TRY(require_signed(context, *note));
     if (context.has(RulesFeature::kCorrections)) TRY(require_covered(context, *note));
     const std::int64_t left = note->weight_centicarats() - note->drawn_centicarats();
     if (source.weight_centicarats() > left)
       return fail(Reason::SOURCE_OVERDRAWN, "sources",
                   concat({"the production or purchase note ", source.note(), " has only ", format_hundredths(left),
-                          " ct left. Check the note and the carats. ",
-                          "If a voided, expired or returned certificate still holds these goods, ",
-                          "release them first (event export.release)."}));
+                          " ct left"}),
+                  "Check the note and the carats. If a voided, expired or returned certificate still holds these "
+                  "goods, release them first (event export.release).");
     note->set_drawn_centicarats(note->drawn_centicarats() + source.weight_centicarats());
     store(context, *note);
     // Without the limit the sum can wrap around, and old logs must replay with that result.
@@ -135,9 +136,8 @@ Result<std::int64_t> draw_notes(Context& context, const NoteDraws& sources) {
     if (context.has(RulesFeature::kNoteWeightLimit)) TRY(require_weight(sum, "sources"));
   }
   if (sum == 0)
-    return fail(Reason::BAD_AMOUNT, "sources",
-                "no sources are given. List the production or purchase notes that the goods come from, with the carats "
-                "from each.");
+    return fail(Reason::BAD_AMOUNT, "sources", "no sources are given",
+                "List the production or purchase notes that the goods come from, with the carats from each.");
   return sum;
 }
 
@@ -209,9 +209,8 @@ Result<void> apply(Context& context, const v1::PurchaseNote& event) {
 Result<void> apply(Context& context, const v1::PurchaseSign& event) {
   auto note = context.transaction.find<v1::TradeNoteRecord>(event.id());
   if (!note)
-    return fail(Reason::NOT_FOUND, "id",
-                concat({"the purchase note ", event.id(),
-                        " is not on the ledger. Check the id with the office that records your purchases."}));
+    return fail(Reason::NOT_FOUND, "id", concat({"the purchase note ", event.id(), " is not on the ledger"}),
+                "Check the id with the office that records your purchases.");
   const v1::KeyRecord& signer = context.signer;
   if (signer.kind() != v1::KEY_KIND_TRADER || signer.party() != note->participant() ||
       signer.holder() != note->holder())
@@ -219,9 +218,8 @@ Result<void> apply(Context& context, const v1::PurchaseSign& event) {
                 concat({"this event must be signed by the licence holder (", note->participant(), " ", note->holder(),
                         "), not by ", describe_signer(signer)}));
   if (note->kind() != kPurchase || note->signed_ms() != 0)
-    return fail(Reason::WRONG_STATE, "id",
-                "the note is already signed, or is not a purchase note. Give the id of a purchase that you have not "
-                "signed yet.");
+    return fail(Reason::WRONG_STATE, "id", "the note is already signed, or is not a purchase note",
+                "Give the id of a purchase that you have not signed yet.");
   note->set_signed_ms(context.now.value);
   store(context, *note);
   return {};
@@ -234,18 +232,17 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
                             certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL;
   if (context.has(RulesFeature::kCorrections) && is_production(certificate) && certificate.shipped_ms() != 0)
     return fail(Reason::WRONG_STATE, "number",
-                "the goods have been shipped, so only a correction can link them to their production or purchase "
-                "notes. List the notes in a correction of the certificate (event correct.certificate).");
+                "the goods have been shipped, so only a correction can link them to their production or purchase notes",
+                "List the notes in a correction of the certificate" + by_correction("correct.certificate") + ".");
   if (!is_unshipped || !is_production(certificate))
-    return fail(Reason::WRONG_STATE, "number",
-                "this certificate is a re-export, or is no longer waiting to be shipped. An export note (the list of "
-                "records that show where the goods were mined or bought) can be added only to a certificate for your "
-                "own production, before shipment. Check the certificate's number.");
+    return fail(Reason::WRONG_STATE, "number", "this certificate is a re-export, or is no longer waiting to be shipped",
+                "An export note (the list of records that show where the goods were mined or bought) can be added only "
+                "to a certificate for your own production, before shipment. Check the certificate's number.");
   if (has_export_note(context, certificate))
     return fail(Reason::EXISTS_ALREADY, "number",
                 concat({"the certificate ", event.number(),
-                        " already has an export note, which lists the production or purchase notes of its goods. A "
-                        "certificate can have only one export note."}));
+                        " already has an export note, which lists the production or purchase notes of its goods"}),
+                "A certificate can have only one export note.");
   TRY_ASSIGN(const auto carats, draw_notes(context, event.sources()));
   TRY(require_from_open_areas(context, event.sources()));
   if (carats != certificate.weight_centicarats())
@@ -268,16 +265,17 @@ Result<void> apply(Context& context, const v1::ExportRelease& event) {
   if (!exported)
     return fail(Reason::NOT_FOUND, "number",
                 concat({"the certificate ", event.number(),
-                        " has no export note, so it uses no carats from your records of production or purchases. There "
-                        "is nothing to release. Check the certificate's number."}));
+                        " has no export note, so it uses no carats from your records of production or purchases"}),
+                "There is nothing to release. Check the certificate's number.");
   const bool at_home = certificate.state() == v1::CERTIFICATE_STATE_VOIDED ||
                        certificate.state() == v1::CERTIFICATE_STATE_EXPIRED ||
                        certificate.state() == v1::CERTIFICATE_STATE_RETURNED;
   if (!at_home || exported->released_ms() != 0)
     return fail(Reason::WRONG_STATE, "number",
                 "this certificate's carats cannot be released back to its production or purchase notes for use in "
-                "another export. Either they were already released, or the certificate is not voided, expired or "
-                "returned. Check the certificate's number and its current state.");
+                "another export",
+                "Either they were already released, or the certificate is not voided, expired or returned. Check the "
+                "certificate's number and its current state.");
   for (const v1::NoteDraw& source : exported->sources())
     return_to_note(context, source.note(), source.weight_centicarats());
   exported->set_released_ms(context.now.value);
@@ -300,11 +298,10 @@ Result<void> require_notes(const Context& context, const v1::CertificateRecord& 
   const auto controls = context.transaction.find<v1::ControlsRecord>(certificate.exporter());
   if (!controls || context.now.value < controls->from_ms()) return {};
   if (has_export_note(context, certificate)) return {};
-  return fail(Reason::NOT_FOUND, "number",
-              concat({certificate.exporter(),
-                      " requires an export note before diamonds mined in its territory are shipped. List the "
-                      "production or purchase notes "
-                      "that the goods come from (event export.note)."}));
+  return fail(
+      Reason::NOT_FOUND, "number",
+      concat({certificate.exporter(), " requires an export note before diamonds mined in its territory are shipped"}),
+      "List the production or purchase notes that the goods come from (event export.note).");
 }
 
 const Subject kControls =

@@ -14,19 +14,20 @@
 namespace kimberlite::ledger {
 namespace {
 
-std::string advice_on_pending(const Context& context, const v1::CertificateRecord& certificate) {
+Remedy advice_on_pending(const Context& context, const v1::CertificateRecord& certificate) {
   for (const v1::PendingCorrection& entry : certificate.proposals().pending()) {
     const auto correction = context.transaction.find<v1::CorrectionRecord>(entry.id()).value();
     if (correction_state(context, correction) == v1::CORRECTION_STATE_PENDING)
       return concat({"The correction ", entry.id(), " has not taken effect yet. It needs the signature of ",
-                     describe_missing_signatures(correction), " (event correct.sign)."});
+                     describe_missing_signatures(correction)}) +
+             by_correction("correct.sign") + ".";
   }
   return {};
 }
 
-std::string advice_on_state(const v1::CertificateRecord& certificate, const EventKind& event) {
+Remedy advice_on_state(const v1::CertificateRecord& certificate, const EventKind& event) {
   if (event.name == "cert.correct" || event.name == "cert.amend_record")
-    return "To correct it in another state, change the details (event correct.certificate).";
+    return "To correct it in another state, change the details" + by_correction("correct.certificate") + ".";
   if (!certificate.replaced_by().empty()) return concat({"Use its replacement, ", certificate.replaced_by(), "."});
   if (event.name == "cert.lost" && (certificate.state() == v1::CERTIFICATE_STATE_ISSUED ||
                                     certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL))
@@ -35,15 +36,16 @@ std::string advice_on_state(const v1::CertificateRecord& certificate, const Even
   const std::vector<CertificateStep> steps = steps_of(certificate);
   if (steps.empty() || step_entered_by(event.name) == v1::STEP_KIND_UNSPECIFIED) return {};
   if (event.name == "cert.void" && steps.back().kind == v1::STEP_KIND_SHIPMENT)
-    return "If the goods never left, cancel the shipment (event correct.cancel).";
+    return "If the goods never left, cancel the shipment" + by_correction("correct.cancel") + ".";
   return concat({"If the ", step_label(steps.back().kind), " was entered by mistake, ", steps.back().entry.by(),
-                 " can undo it (event correct.undo)."});
+                 " can undo it"}) +
+         by_correction("correct.undo") + ".";
 }
 
-std::string advice_on_certificate(const v1::CertificateRecord& certificate, const EventKind& event, Reason reason) {
+Remedy advice_on_certificate(const v1::CertificateRecord& certificate, const EventKind& event, Reason reason) {
   const bool is_recorded = !certificate.printed_number().empty();
-  const std::string can_change = concat(
-      {is_recorded ? certificate.importer() : certificate.exporter(), " can change it (event correct.certificate)."});
+  const Remedy can_change = concat({is_recorded ? certificate.importer() : certificate.exporter(), " can change it"}) +
+                            by_correction("correct.certificate") + ".";
   switch (reason) {
     case Reason::WRONG_STATE:
       return advice_on_state(certificate, event);
@@ -52,26 +54,28 @@ std::string advice_on_certificate(const v1::CertificateRecord& certificate, cons
       if (certificate.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY) return {};
       if (certificate.state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT)
         return "If more of the goods have arrived, record a later delivery (event receipt.supplement). If the figures "
-               "are wrong, change them (event correct.receipt).";
-      return "If its figures are wrong, change them (event correct.receipt). If it belongs to other goods, undo it "
-             "(event correct.undo). If it is right, and goods are presented again, hold and report them.";
+               "are wrong, change them" +
+               by_correction("correct.receipt") + ".";
+      return "If its figures are wrong, change them" + by_correction("correct.receipt") +
+             ". If it belongs to other goods, undo it" + by_correction("correct.undo") +
+             ". If it is right, and goods are presented again, hold and report them.";
     case Reason::NOT_IMPORTING_AUTHORITY:
-      return is_recorded ? "" : concat({"Check the number. If the destination is wrong, ", can_change});
+      return is_recorded ? "" : "Check the number. If the destination is wrong, " + can_change;
     case Reason::NOT_THE_IMPORTER:
       return concat({"If the certificate names the wrong trader, an office of ", certificate.importer(),
-                     " can change that (event correct.trader)."});
+                     " can change that"}) +
+             by_correction("correct.trader") + ".";
     case Reason::EXCESS_OVER_TOLERANCE:
-      return concat(
-          {"Check the weight, and hold the goods if it is right. If the declared weight is wrong, ", can_change});
+      return "Check the weight, and hold the goods if it is right. If the declared weight is wrong, " + can_change;
     case Reason::EXISTS_ALREADY:
-      return event.name == "export.note" ? concat({"If it is wrong, ", can_change}) : "";
+      return event.name == "export.note" ? "If it is wrong, " + can_change : "";
     default:
       return {};
   }
 }
 
 /// No shipment can be entered against a restriction, so an unshipped certificate records it as the reason for its end.
-std::string advice_on_barred_departure(const Context& context, const EventContent& event) {
+Remedy advice_on_barred_departure(const Context& context, const EventContent& event) {
   const auto certificate = context.transaction.load<v1::CertificateRecord>(required_record_key(event));
   if (!certificate) return {};
   if (certificate->shipped_ms() != 0)
@@ -84,7 +88,7 @@ std::string advice_on_barred_departure(const Context& context, const EventConten
        certificate->sources().empty() ? "" : " Then write off their carats as lost (event stock.write_off)."});
 }
 
-std::string advice_on_restriction(const Context& context, const EventContent& event, std::string_view field) {
+Remedy advice_on_restriction(const Context& context, const EventContent& event, std::string_view field) {
   const std::string_view name = event.kind->name;
   if (field == "ship_day" && (name == "cert.ship" || name == "correct.certificate"))
     return advice_on_barred_departure(context, event);
@@ -92,16 +96,17 @@ std::string advice_on_restriction(const Context& context, const EventContent& ev
   if (name == "production.note")
     return "If these were mined before the closure, enter them with their true date after the reopening.";
   if (name == "cert.ship")
-    return "If the goods left before this restriction began, enter the date of shipment as a correction (event "
-           "correct.certificate), which the importer or a motion must also sign. " +
+    return "If the goods left before this restriction began, enter the date of shipment as a correction" +
+           by_correction("correct.certificate") + ", which the importer or a motion must also sign. " +
            advice_on_barred_departure(context, event);
   const auto* issue = dynamic_cast<const v1::CertificateIssue*>(event.message);
   if (issue == nullptr || issue->basis() != v1::BASIS_REEXPORT || !issue->late_cause().empty()) return {};
   return "The goods may not leave until it is lifted. If they left before it began, give the true issue date and the "
-         "reason for the delay (late_cause).";
+         "reason for the delay" +
+         in_field("late_cause") + ".";
 }
 
-std::string correction_advice(const Context& context, const EventContent& event, const Error& error) {
+Remedy correction_advice(const Context& context, const EventContent& event, const Error& error) {
   const Reason reason = error.reason;
   const std::string_view name = event.kind->name;
   if (reason == Reason::ORIGIN_EMBARGOED || reason == Reason::EXPORTER_EMBARGOED ||
@@ -113,25 +118,23 @@ std::string correction_advice(const Context& context, const EventContent& event,
     return "If the delivery was only part of a parcel, give 1. The receipt's total does not change.";
   if (name.starts_with("correct.")) return {};
   if (reason == Reason::SOURCE_OVERDRAWN && !proposes_correction(*event.message))
-    return concat({"If the source's own weight is wrong, correct it first (event ",
-                   name == "cert.issue" || name == "stock.write_off" ? "correct.receipt" : "correct.note", ")."});
+    return "If the source's own weight is wrong, correct it first" +
+           by_correction(name == "cert.issue" || name == "stock.write_off" ? "correct.receipt" : "correct.note") + ".";
   const std::string key = required_record_key(event);
   if (!key.starts_with(key_of<v1::CertificateRecord>())) return {};
   const auto certificate = context.transaction.load<v1::CertificateRecord>(key);
   if (!certificate) return {};
-  std::string advice = advice_on_certificate(*certificate, *event.kind, reason);
+  Remedy advice = advice_on_certificate(*certificate, *event.kind, reason);
   // A trader that the certificate does not name must learn nothing more about it.
-  if (advice.empty() || reason == Reason::NOT_THE_IMPORTER) return advice;
-  std::string pending = advice_on_pending(context, *certificate);
-  return pending.empty() ? advice : pending;
+  if (!advice.text() || reason == Reason::NOT_THE_IMPORTER) return advice;
+  const Remedy pending = advice_on_pending(context, *certificate);
+  return pending.text() ? pending : advice;
 }
 
 }  // namespace
 
 void advise_correction(const Context& context, const EventContent& event, Error& error) {
-  if (error.message.contains("(event correct.")) return;
-  if (const std::string advice = correction_advice(context, event, error); !advice.empty())
-    error.message += concat({error.message.ends_with('.') ? " " : ". ", advice});
+  if (error.message.remedy().corrections().empty()) error.message.add_remedy(correction_advice(context, event, error));
 }
 
 }  // namespace kimberlite::ledger

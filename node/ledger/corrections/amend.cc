@@ -28,8 +28,8 @@ namespace kimberlite::ledger {
 namespace {
 
 Result<void> refuse_field(std::string_view field, std::string_view kind) {
-  return fail(Reason::CORRECTION_NOT_ALLOWED, std::string(field),
-              concat({"this field does not apply to ", kind, ". Omit it."}));
+  return fail(Reason::CORRECTION_NOT_ALLOWED, std::string(field), concat({"this field does not apply to ", kind}),
+              "Omit it.");
 }
 
 Result<void> check_applicable_fields(const v1::CertificateRecord& certificate, const v1::CorrectCertificate& event) {
@@ -52,11 +52,11 @@ Result<void> check_applicable_fields(const v1::CertificateRecord& certificate, c
 
 Result<void> require_amendable(const v1::CertificateRecord& certificate) {
   if (holds_its_sources(certificate)) return {};
-  std::string advice = "If that is a mistake, undo it first (event correct.undo).";
+  Remedy advice = "If that is a mistake, undo it first" + by_correction("correct.undo") + ".";
   if (!certificate.replaced_by().empty()) advice = concat({"Correct ", certificate.replaced_by(), " instead."});
   return fail(Reason::WRONG_STATE, "number",
-              concat({"the certificate is ", state_label(certificate.state()), ", so its details cannot be changed. ",
-                      advice}));
+              concat({"the certificate is ", state_label(certificate.state()), ", so its details cannot be changed"}),
+              advice);
 }
 
 bool are_same_draws(const NoteDraws& a, const NoteDraws& b) {
@@ -89,7 +89,8 @@ Result<void> check_day_outside_lost_validity(const Context& context, const v1::C
   if (day >= today(then) - late_days && day <= today(then) + slack + parameters.validity_days()) return {};
   return fail(Reason::BAD_DATES, "ship_day",
               concat({"the lost certificate was entered on ", format_date(today(then)),
-                      ", so it cannot have been valid on ", format_date(day), ". Check the date."}));
+                      ", so it cannot have been valid on ", format_date(day)}),
+              "Check the date.");
 }
 
 }  // namespace
@@ -102,9 +103,11 @@ Result<void> CertificateChange::redirect(const std::string& importer) {
   if (importer == after_.importer()) return {};
   for (const CertificateStep& step : steps_of(after_))
     if (!is_exporters_step(context_, after_, step) || !step.entry.on_behalf_of().empty())
-      return fail(Reason::WRONG_STATE, "importer",
-                  concat({"the destination cannot change while the ", step_label(step.kind), " in ", after_.importer(),
-                          " stands. An office of ", step.entry.by(), " must undo it first (event correct.undo)."}));
+      return fail(
+          Reason::WRONG_STATE, "importer",
+          concat({"the destination cannot change while the ", step_label(step.kind), " in ", after_.importer(),
+                  " stands"}),
+          concat({"An office of ", step.entry.by(), " must undo it first"}) + by_correction("correct.undo") + ".");
   TRY(check_importer(context_, importer));
   if (std::ranges::count(after_.former_importers(), after_.importer()) == 0)
     after_.add_former_importers(after_.importer());
@@ -123,9 +126,9 @@ Result<void> CertificateChange::set_importing_trader(const std::string& trader) 
   if (trader == after_.importer_trader() && after_.importer() == before_.importer()) return {};
   if (after_.unchecked())
     return fail(Reason::WRONG_STATE, "importer_trader",
-                concat({"the receipt rests on the word of ", after_.importer_trader(),
-                        " alone. The importing office must first confirm it (event receipt.confirm) or undo it (event "
-                        "correct.undo)."}));
+                concat({"the receipt rests on the word of ", after_.importer_trader(), " alone"}),
+                "The importing office must first confirm it (event receipt.confirm) or undo it" +
+                    by_correction("correct.undo") + ".");
   TRY(check_importing_trader(context_, after_.importer(), trader));
   after_.set_importer_trader(trader);
   // An acknowledgement is the word of the trader that the certificate named.
@@ -140,8 +143,8 @@ Result<void> CertificateChange::name_importing_trader(const std::string& trader)
   TRY(require_amendable(after_));
   if (after_.shipped_ms() == 0)
     return fail(Reason::NOT_SHIPPED, "number",
-                "until the goods are shipped, only the exporter can change the importing trader. Ask it to change the "
-                "details (event correct.certificate).");
+                "until the goods are shipped, only the exporter can change the importing trader",
+                "Ask it to change the details" + by_correction("correct.certificate") + ".");
   return set_importing_trader(trader);
 }
 
@@ -157,18 +160,18 @@ Result<void> CertificateChange::amend_amounts(const v1::CorrectCertificate& even
   const bool is_redirected = after_.importer() != before_.importer();
   const std::string& box = event.encrypted_value().importer_box();
   if (is_redirected && !box.empty() && box == before_.declared_value().importer_box())
-    return fail(
-        Reason::VIEWING_KEY, "encrypted_value.importer_box",
-        concat({"the value is encrypted for ", before_.importer(), ". Encrypt it again for ", after_.importer(), "."}));
+    return fail(Reason::VIEWING_KEY, "encrypted_value.importer_box",
+                concat({"the value is encrypted for ", before_.importer()}),
+                concat({"Encrypt it again for ", after_.importer(), "."}));
   if (!repeats_value || is_redirected || after_.hs_lines_size() != before_.hs_lines_size())
     TRY(declare_value(context_, after_, after_.number(), event.encrypted_value()));
   if (!event.with_receipt()) return {};
   if (!is_confirmed(after_)) return refuse_field("with_receipt", "a certificate without a receipt");
   if (!after_.deliveries().empty() && after_.declared_value().commitment() != before_.declared_value().commitment())
     return fail(Reason::CORRECTION_NOT_ALLOWED, "with_receipt",
-                "each delivery has its own confidential value, so one new value cannot replace them. Change the "
-                "certificate (event correct.certificate) and the receipt (event correct.receipt) separately. For a "
-                "lower weight, begin with the receipt.");
+                "each delivery has its own confidential value, so one new value cannot replace them",
+                "Change the certificate" + by_correction("correct.certificate") + " and the receipt" +
+                    by_correction("correct.receipt") + " separately. For a lower weight, begin with the receipt.");
   carry_over_to_receipt(before_, after_);
   return {};
 }
@@ -189,7 +192,8 @@ Result<void> CertificateChange::amend_provenance(const v1::CorrectCertificate& e
   if (added.has_unknown || std::ranges::any_of(added.known, is_foreign))
     return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
                 concat({"a certificate for production can name only territories of ", before_.exporter(),
-                        ", but the origins are ", origins.to_string(), ". Check the origins."}));
+                        ", but the origins are ", origins.to_string()}),
+                "Check the origins.");
   // Stones must not leave a closed area on paper either.
   if (!before_.zone().empty() && event.zone() != before_.zone())
     TRY(require_area_open(context_, actor(Side::kExporter), before_.zone()));
@@ -212,9 +216,9 @@ Result<void> CertificateChange::amend_printed_dates() {
   if (unbanned) return {};
   return fail(
       Reason::IMPORTER_RULE, "issue_day",
-      concat({unbanned.error().message,
-              ", and the issue date cannot move before the start of that ban. If the paper shows the earlier date, "
-              "undo any receipt, cancel this record (event correct.cancel), and record the certificate again."}));
+      concat({unbanned.error().message.cause(), ", and the issue date cannot move before the start of that ban"}),
+      "If the paper shows the earlier date, undo any receipt, cancel this record" + by_correction("correct.cancel") +
+          ", and record the certificate again.");
 }
 
 Result<void> CertificateChange::amend_issued_dates(const v1::CorrectCertificate& event) {
@@ -227,7 +231,7 @@ Result<void> CertificateChange::amend_issued_dates(const v1::CorrectCertificate&
                           late_entry_days(then, after_.issue_day(), after_.basis() == v1::BASIS_REEXPORT));
         !dates)
       return fail(dates.error().reason, dates.error().field,
-                  concat({"as of the day on which the certificate was entered, ", dates.error().message}));
+                  dates.error().message.prefixed("as of the day on which the certificate was entered, "));
   if (after_.shipped_ms() == 0) {
     if (event.ship_day() == 0)
       return event.seals().empty() ? Result<void>() : refuse_field("seals", "a certificate that is not shipped");
@@ -241,8 +245,8 @@ Result<void> CertificateChange::amend_issued_dates(const v1::CorrectCertificate&
   const bool has_new_day = event.ship_day() != before_.ship_day();
   if (has_new_day && event.ship_day() == 0)
     return fail(Reason::MISSING_FIELD, "ship_day",
-                "the goods have been shipped, so the correction must state that date and the seals. Read the "
-                "certificate again.");
+                "the goods have been shipped, so the correction must state that date and the seals",
+                "Read the certificate again.");
   // The goods of a replacement left under the lost certificate, so its own validity does not concern them.
   if (!has_new_day && (!has_new_validity || !after_.replaces().empty())) return {};
   TRY_ASSIGN(ShipDays days, possible_ship_days(context_, after_));
@@ -256,7 +260,8 @@ Result<void> CertificateChange::amend_issued_dates(const v1::CorrectCertificate&
   if (day > days.last)
     return fail(Reason::BAD_DATES, "ship_day",
                 concat({"the goods must have left by the expiry date, ", format_date(days.last), ", but left on ",
-                        format_date(day), ". Check both dates."}));
+                        format_date(day)}),
+                "Check both dates.");
   after_.set_ship_day(event.ship_day());
   // Bans use this time, so it can move only forward.
   if (has_new_day) after_.set_shipped_ms(std::max(after_.shipped_ms(), std::min(day * kDayMs, context_.now.value)));

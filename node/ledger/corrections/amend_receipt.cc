@@ -25,20 +25,17 @@ constexpr int kSplitDeliveriesMax = 15;
 /// Returns the position of a supplement in the certificate's `deliveries`.
 Result<int> position_of_delivery(const v1::CertificateRecord& certificate, const std::string& id) {
   if (id.empty())
-    return fail(
-        Reason::MISSING_FIELD, "supplement",
-        "this change applies only to a supplement. Give its id, or undo the whole receipt (event correct.undo).");
+    return fail(Reason::MISSING_FIELD, "supplement", "this change applies only to a supplement",
+                "Give its id, or undo the whole receipt" + by_correction("correct.undo") + ".");
   for (int index = 0; index < certificate.deliveries_size(); ++index)
     if (certificate.deliveries(index).id() == id) return index;
   if (std::ranges::count(certificate.supplements(), id) > 0)
-    return fail(Reason::CORRECTION_NOT_ALLOWED, "supplement",
-                concat({"the ledger has no separate figures for ", id,
-                        ". It is older than rules version 5, or an office's check replaced it. Omit this field, "
-                        "and give the totals of the receipt."}));
-  return fail(Reason::NOT_FOUND, "supplement",
-              concat({"the receipt has no supplement ", id,
-                      ". Check the id, which the certificate's record lists. To split a new delivery off the first "
-                      "one, also set keep_totals."}));
+    return fail(Reason::CORRECTION_NOT_ALLOWED, "supplement", concat({"the ledger has no separate figures for ", id}),
+                "It is older than rules version 5, or an office's check replaced it. Omit this field, and give the "
+                "totals of the receipt.");
+  return fail(Reason::NOT_FOUND, "supplement", concat({"the receipt has no supplement ", id}),
+              "Check the id, which the certificate's record lists. To split a new delivery off the first one, also set "
+              "keep_totals.");
 }
 
 /// Replaces the part `from` of the receipt's totals with `to`.
@@ -63,18 +60,18 @@ Result<void> move_first_value(const Context& context, const v1::CertificateRecor
   if (!event.keep_totals() || std::ranges::equal(before.received_values(), after.received_values(), is_same_value)) {
     if (!event.has_first_value()) return {};
     return fail(Reason::CORRECTION_NOT_ALLOWED, "first_value",
-                "this correction moves no dollars to or from the first delivery. Omit this field.");
+                "this correction moves no dollars to or from the first delivery", "Omit this field.");
   }
   if (!event.has_first_value())
     return fail(Reason::VALUE_NOT_ENCRYPTED, "first_value",
-                "to keep the total value, the event needs the new value of the first delivery. Encrypt it with the "
-                "kimberlite command, or with /v1/complete of your own node.");
+                "to keep the total value, the event needs the new value of the first delivery",
+                "Encrypt it with the kimberlite command, or with /v1/complete of your own node.");
   TRY(check_received_value(context, after, event.first_value()));
   // A repeated commitment would keep its booking, although that belongs to other goods.
   if (std::ranges::count(before.received_values(), event.first_value().commitment(),
                          &v1::ConfidentialValue::commitment) > 0)
-    return fail(Reason::BAD_AMOUNT, "first_value.commitment",
-                "the receipt already has this encrypted value. Encrypt the value again.");
+    return fail(Reason::BAD_AMOUNT, "first_value.commitment", "the receipt already has this encrypted value",
+                "Encrypt the value again.");
   return replace_received_value(after, 0, event.first_value());
 }
 
@@ -99,10 +96,10 @@ void CertificateChange::vouch_for_receipt(const std::string& cause) {
 
 Result<void> CertificateChange::add_empty_supplement(const v1::CorrectReceipt& event) {
   if (event.receipt_day() == 0)
-    return fail(Reason::MISSING_FIELD, "receipt_day", "a new delivery needs a date. State when these goods arrived.");
+    return fail(Reason::MISSING_FIELD, "receipt_day", "a new delivery needs a date", "State when these goods arrived.");
   if (after_.deliveries_size() >= kSplitDeliveriesMax)
-    return fail(Reason::RECORD_FULL, "supplement",
-                "the receipt has too many deliveries. Move the goods to an existing one of the same quarter.");
+    return fail(Reason::RECORD_FULL, "supplement", "the receipt has too many deliveries",
+                "Move the goods to an existing one of the same quarter.");
   TRY(add_received_value(context_, after_, event.encrypted_value()));
   after_.add_supplements(event.supplement());
   v1::Delivery& delivery = *after_.add_deliveries();
@@ -133,7 +130,7 @@ Result<void> CertificateChange::amend_supplement(const v1::CorrectReceipt& event
   if (event.cancel()) {
     // Nodes decrypt the value of every accepted event, so none may pass unchecked.
     if (event.has_encrypted_value())
-      return fail(Reason::CORRECTION_NOT_ALLOWED, "encrypted_value", "a cancellation has no value. Omit it.");
+      return fail(Reason::CORRECTION_NOT_ALLOWED, "encrypted_value", "a cancellation has no value", "Omit it.");
     if (!event.keep_totals()) TRY(replace_in_totals(context_, after_, delivery, {}));
     if (after_.has_declared_value()) after_.mutable_received_values()->DeleteSubrange(value_position, 1);
     after_.mutable_deliveries()->DeleteSubrange(position, 1);
@@ -146,8 +143,8 @@ Result<void> CertificateChange::amend_supplement(const v1::CorrectReceipt& event
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels()};
   TRY(require_valid_figures(context_, figures));
   if (event.keep_totals() && figures.parcels > after_.received_parcels())
-    return fail(Reason::BAD_AMOUNT, "parcels",
-                "a delivery cannot have more parcels than the whole receipt. Check the number.");
+    return fail(Reason::BAD_AMOUNT, "parcels", "a delivery cannot have more parcels than the whole receipt",
+                "Check the number.");
   if (!event.keep_totals()) TRY(replace_in_totals(context_, after_, delivery, figures));
   delivery.set_weight_centicarats(figures.weight_centicarats);
   delivery.set_value_cents(figures.value_cents);
@@ -184,8 +181,8 @@ Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
       set_received_value(after_, event.encrypted_value());
     else
       return fail(Reason::BAD_AMOUNT, "value_cents",
-                  "the later deliveries keep their own values, which could not be subtracted from this one. Give the "
-                  "total of all deliveries, or give the value of the first one and set without_supplements.");
+                  "the later deliveries keep their own values, which could not be subtracted from this one",
+                  "Give the total of all deliveries, or give the value of the first one and set without_supplements.");
   }
   if (!is_unchanged()) vouch_for_receipt(event.cause());
   if (event.receipt_day() == 0 || event.receipt_day() == after_.receipt_day()) return {};
@@ -197,7 +194,8 @@ Result<void> CertificateChange::amend_receipt(const v1::CorrectReceipt& event) {
     if (delivery.receipt_day() < event.receipt_day())
       return fail(Reason::BAD_DATES, "receipt_day",
                   concat({"the first delivery cannot follow the supplement ", delivery.id(), " of ",
-                          format_date(delivery.receipt_day()), ". Check the date, or change that supplement first."}));
+                          format_date(delivery.receipt_day())}),
+                  "Check the date, or change that supplement first.");
   after_.set_receipt_day(event.receipt_day());
   return {};
 }

@@ -96,8 +96,8 @@ Context CertificateChange::at_entry() const {
 
 Result<void> CertificateChange::correct_as(Side side, std::int64_t entered_ms, const std::string& entry) {
   if (const std::string party = actor(side); party != context_.signer.party())
-    return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
-                concat({"only ", party, " can correct ", entry, ". Ask one of its offices to do so."}));
+    return fail(Reason::SIGNER_NOT_AUTHORISED, "number", concat({"only ", party, " can correct ", entry}),
+                "Ask one of its offices to do so.");
   side_ = side;
   change_.record.set_entered_ms(std::min(change_.record.entered_ms(), entered_ms));
   return side == Side::kExporter ? require_exporting_office(context_.signer)
@@ -133,9 +133,9 @@ Result<bool> CertificateChange::move_sources() {
   if (lacking.empty()) return takes_more;
   // Only an amendment can add them, because the printed certificate must state every origin.
   return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
-              concat({"a re-export must name all origins of its sources, but the list lacks ", lacking.to_string(),
-                      is_amended_ ? ". Add that to the origins, or correct the source first."
-                                  : ". Revive the certificate with all its origins (event correct.certificate)."}));
+              concat({"a re-export must name all origins of its sources, but the list lacks ", lacking.to_string()}),
+              is_amended_ ? "Add that to the origins, or correct the source first."
+                          : "Revive the certificate with all its origins" + by_correction("correct.certificate") + ".");
 }
 
 Result<bool> CertificateChange::move_notes() {
@@ -146,9 +146,8 @@ Result<bool> CertificateChange::move_notes() {
         require_notes(context_, after_))
       return false;
     return fail(Reason::NOT_FOUND, "notes",
-                concat({after_.exporter(),
-                        " now requires an export note, so a higher weight needs one. List the production or purchase "
-                        "notes of the goods in the correction."}));
+                concat({after_.exporter(), " now requires an export note, so a higher weight needs one"}),
+                "List the production or purchase notes of the goods in the correction.");
   }
   if (!note) {
     note.emplace().set_number(after_.number());
@@ -179,21 +178,22 @@ Result<void> CertificateChange::settle_receipt() {
   const std::int64_t received = after_.received_centicarats();
   if (after_.ship_day() > before_.ship_day() && after_.receipt_day() != 0 &&
       after_.ship_day() > after_.receipt_day() + context_.network.parameters().issue_date_slack_days())
-    return fail(Reason::BAD_DATES, is_recorded() ? "issue_day" : "ship_day",
-                concat({"the date is after the receipt on ", format_date(after_.receipt_day()),
-                        ". If the receipt's date is wrong too, it must be changed first (event correct.receipt)."}));
-  if (received < used_centicarats(after_))
     return fail(
-        Reason::SOURCE_OVERDRAWN, "weight_centicarats",
-        concat({describe_use(after_), " from this receipt, so it cannot be lowered to ", format_hundredths(received),
-                " ct. An office of ", actor(Side::kImporter), " must first ", advice_on_use(after_),
-                " If the goods only arrived on another day, name that supplement and set keep_totals instead."}));
+        Reason::BAD_DATES, is_recorded() ? "issue_day" : "ship_day",
+        concat({"the date is after the receipt on ", format_date(after_.receipt_day())}),
+        "If the receipt's date is wrong too, it must be changed first" + by_correction("correct.receipt") + ".");
+  if (received < used_centicarats(after_))
+    return fail(Reason::SOURCE_OVERDRAWN, "weight_centicarats",
+                concat({describe_use(after_), " from this receipt, so it cannot be lowered to ",
+                        format_hundredths(received), " ct"}),
+                concat({"An office of ", actor(Side::kImporter), " must first "}) + advice_on_use(after_) +
+                    " If the goods only arrived on another day, name that supplement and set keep_totals instead.");
   const bool has_new_weight =
       received != before_.received_centicarats() || after_.weight_centicarats() != before_.weight_centicarats();
   if (Result<void> fits = require_no_excess(context_, after_, received); !fits && has_new_weight) {
-    fits.error().message +=
-        is_amended_ ? ". If the receipt is wrong too, change both together (with_receipt)."
-                    : ". If the declared weight is wrong too, it must be changed first (event correct.certificate).";
+    fits.error().message.add_remedy(is_amended_ ? "If the receipt is wrong too, change both together (with_receipt)."
+                                                : "If the declared weight is wrong too, it must be changed first" +
+                                                      by_correction("correct.certificate") + ".");
     return fits;
   }
   if (received > before_.received_centicarats()) {
@@ -216,9 +216,9 @@ Result<void> CertificateChange::check_past_measures(const v1::CertificateRecord&
   // Otherwise replacements and corrections in turn could keep a certificate valid throughout a restriction.
   if (!after_.replaces().empty() && after_.expiry_day() > before_.expiry_day())
     if (const Result<void> allowed = may_trade(context_); !allowed)
-      return fail(
-          allowed.error().reason, "expiry_day",
-          "these goods could not be exported today, so a replacement cannot be extended. Keep its expiry date.");
+      return fail(allowed.error().reason, "expiry_day",
+                  "these goods could not be exported today, so a replacement cannot be extended",
+                  "Keep its expiry date.");
   // These need not have passed the measures of the day on which they were entered.
   const bool is_from_past = is_recorded() || (after_.basis() == v1::BASIS_REEXPORT && !after_.late_cause().empty());
   const bool moves_admission = after_.shipped_ms() != 0 && after_.ship_day() != before_.ship_day() &&
@@ -274,11 +274,12 @@ Result<void> CertificateChange::check_measures(bool grows, bool takes_from_sourc
     set_origins(goods, kept);
   }
   const Result<void> allowed = require_unrestricted(context_, goods);
-  if (!allowed && after_.shipped_ms() == 0)
-    return fail(allowed.error().reason, allowed.error().field,
-                concat({"goods that have not left must pass today's restrictions, but ", allowed.error().message,
-                        allowed.error().message.ends_with('.') ? "" : ".",
-                        " If they left before that began, also state the date of shipment and the seals."}));
+  if (!allowed && after_.shipped_ms() == 0) {
+    Explanation message =
+        allowed.error().message.prefixed("goods that have not left must pass today's restrictions, but ");
+    message.add_remedy("If they left before that began, also state the date of shipment and the seals.");
+    return fail(allowed.error().reason, allowed.error().field, message);
+  }
   TRY(check_past_measures(goods, true));
   if (!allowed) need_independent_party();
   if (grows) need_banning_importer();

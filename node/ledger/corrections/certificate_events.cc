@@ -65,7 +65,8 @@ Result<void> make_change(Context& context, const v1::CorrectCertificate& event, 
   if (const std::uint32_t next = revision_of(certificate) + 1; event.revision() != next)
     return fail(Reason::WRONG_STATE, "revision",
                 concat({"the certificate's next revision is ", std::to_string(next), ", not ",
-                        std::to_string(event.revision()), ". Read the certificate again."}));
+                        std::to_string(event.revision())}),
+                "Read the certificate again.");
   CertificateChange edit(context, certificate, change);
   TRY(edit.amend(event));
   return edit.is_unchanged() ? refuse_unchanged() : edit.finish();

@@ -33,15 +33,14 @@ void note_removed_origins(const Context& context, const OriginSet& origins, v1::
 
 Result<void> require_as_read(std::uint32_t corrections_read, std::uint32_t corrections_now) {
   if (corrections_read == corrections_now) return {};
-  return fail(Reason::WRONG_STATE, "corrections",
-              "the record has been corrected since you read it. Check what it says now, and make your correction again "
-              "if it is still needed.");
+  return fail(Reason::WRONG_STATE, "corrections", "the record has been corrected since you read it",
+              "Check what it says now, and make your correction again if it is still needed.");
 }
 
 Result<void> refuse_unchanged() {
-  return fail(
-      Reason::CORRECTION_NOT_ALLOWED, "",
-      "the correction changes nothing, because the ledger already has these details. Give the details that are wrong.");
+  return fail(Reason::CORRECTION_NOT_ALLOWED, "",
+              "the correction changes nothing, because the ledger already has these details",
+              "Give the details that are wrong.");
 }
 
 }  // namespace kimberlite::ledger

@@ -21,10 +21,10 @@ namespace {
 
 Result<void> require_total(std::int64_t total, std::int64_t weight, std::string_view what) {
   if (total == weight) return {};
-  return fail(
-      Reason::SOURCES_NOT_EQUAL, "sources",
-      concat({"the weights taken from the ", what, " add up to ", format_hundredths(total), " ct, but the weight is ",
-              format_hundredths(weight), " ct. Correct the ", what, " together with the weight."}));
+  return fail(Reason::SOURCES_NOT_EQUAL, "sources",
+              concat({"the weights taken from the ", what, " add up to ", format_hundredths(total),
+                      " ct, but the weight is ", format_hundredths(weight), " ct"}),
+              concat({"Correct the ", what, " together with the weight."}));
 }
 
 /// Searches the ancestors of each added source for the record `id`, and reads each of them once. The order of entry
@@ -40,15 +40,16 @@ Result<void> search_for_cycle(const Context& context, const std::string& id, con
       const std::string next = std::move(open.back());
       open.pop_back();
       if (next == id)
-        return fail(Reason::CORRECTION_NOT_ALLOWED, "sources",
-                    concat({"the goods of ", (added.*name)(), " come from ", id,
-                            ", so they cannot also be its source. Check the sources of both."}));
+        return fail(
+            Reason::CORRECTION_NOT_ALLOWED, "sources",
+            concat({"the goods of ", (added.*name)(), " come from ", id, ", so they cannot also be its source"}),
+            "Check the sources of both.");
       // A record from which nothing is drawn has no descendants.
       if (record.drawn_centicarats() == 0 || !seen.insert(next).second) continue;
       if (!context.transaction.check_work())
         return fail(Reason::TOO_COSTLY, "sources",
-                    concat({"too many records lie behind ", (added.*name)(), " to check that none comes from ", id,
-                            ". Add one source at a time, or explain the mistake in a note (event cert.note)."}));
+                    concat({"too many records lie behind ", (added.*name)(), " to check that none comes from ", id}),
+                    "Add one source at a time, or explain the mistake in a note (event cert.note).");
       if (const auto ancestor = context.transaction.find<Record>(next))
         for (const Draw& draw : ancestor->sources()) open.push_back((draw.*name)());
     }
@@ -89,8 +90,8 @@ Result<bool> redraw_sources(Context& context, const v1::CertificateRecord& befor
     if (const Result<void> drawn = draw_source(context, more, origins, StockUse::kReexport, EmbargoCheck::kByCaller);
         !drawn)
       return fail(drawn.error().reason, "sources",
-                  concat({"the correction takes ", format_hundredths(difference), " ct more from ", number, ": ",
-                          drawn.error().message}));
+                  drawn.error().message.prefixed(concat(
+                      {"the correction takes ", format_hundredths(difference), " ct more from ", number, ": "})));
     takes_more = true;
   }
   return takes_more;
@@ -136,7 +137,7 @@ Result<bool> redraw_notes(Context& context, const NoteDraws& before, const NoteD
   for (const v1::NoteDraw& source : before)
     if (!after.empty() && std::ranges::count(after, source.note(), &v1::NoteDraw::note) == 0) *dropped.Add() = source;
   if (Result<void> open = require_from_open_areas(context, dropped); !open) {
-    open.error().message += " To separate the other goods, void or cancel this record and enter a new one.";
+    open.error().message.add_remedy("To separate the other goods, void or cancel this record and enter a new one.");
     return std::unexpected(open.error());
   }
   if (!more.empty()) TRY(draw_notes(context, more));

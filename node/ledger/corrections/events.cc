@@ -19,8 +19,8 @@ Result<void> record_or_propose(Context& context, const google::protobuf::Message
   if (dropped.empty()) return {};
   return fail(
       Reason::ORIGIN_NOT_PROVEN, "origins",
-      concat({"your voided record of this number also had the origin ", dropped.to_string(),
-              ". To record it with fewer origins, which needs a second key, give a reason (correction_cause)."}));
+      concat({"your voided record of this number also had the origin ", dropped.to_string()}),
+      "To record it with fewer origins, which needs a second key, give a reason" + in_field("correction_cause") + ".");
 }
 
 constexpr std::array kCorrectionHandlers{

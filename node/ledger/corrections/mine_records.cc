@@ -24,12 +24,11 @@ Result<Record> load_mine_record(const Context& context, const Event& event, std:
   TRY(require_member_exporting_office(context));
   auto record = context.transaction.find<Record>(event.id());
   if (!record)
-    return fail(Reason::NOT_FOUND, "id",
-                concat({"the ", kind, " ", event.id(), " is not on the ledger. Check the id."}));
+    return fail(Reason::NOT_FOUND, "id", concat({"the ", kind, " ", event.id(), " is not on the ledger"}),
+                "Check the id.");
   if (!acts_for(context, context.signer.party(), record->participant()))
-    return fail(
-        Reason::WRONG_PARTY, "id",
-        concat({"only ", record->participant(), " can correct this ", kind, ". Ask one of its offices to do so."}));
+    return fail(Reason::WRONG_PARTY, "id", concat({"only ", record->participant(), " can correct this ", kind}),
+                "Ask one of its offices to do so.");
   TRY(require_as_read(event.corrections(), record->corrections()));
   return *std::move(record);
 }
@@ -37,27 +36,27 @@ Result<Record> load_mine_record(const Context& context, const Event& event, std:
 /// Stones must not leave a closed area on paper either.
 Result<void> require_may_leave_area(const Context& context, const v1::LicenceRecord& licence, std::string_view field) {
   if (licence.area().empty() || require_area_open(context, licence.participant(), licence.area())) return {};
-  return fail(
-      Reason::ZONE_NOT_ALLOWED, std::string(field),
-      concat({"the area ", licence.area(),
-              " is closed, so no licence or note can move out of it. Make this correction after it has reopened."}));
+  return fail(Reason::ZONE_NOT_ALLOWED, std::string(field),
+              concat({"the area ", licence.area(), " is closed, so no licence or note can move out of it"}),
+              "Make this correction after it has reopened.");
 }
 
 Result<void> restate_production(const v1::CorrectNote& event, v1::TradeNoteRecord& note) {
   if (!event.sources().empty() || !event.warranty_digest().empty())
     return fail(Reason::CORRECTION_NOT_ALLOWED, event.sources().empty() ? "warranty_digest" : "sources",
-                "this field does not apply to a production note. Omit it.");
+                "this field does not apply to a production note", "Omit it.");
   if (const std::int32_t noted = day_of(TimeMs{note.noted_ms()}); event.mined_day() <= 0 || event.mined_day() > noted)
     return fail(Reason::BAD_DATES, "mined_day",
-                concat({"the note needs a date of mining up to the day of its entry, ", format_date(noted),
-                        ". Check the date."}));
+                concat({"the note needs a date of mining up to the day of its entry, ", format_date(noted)}),
+                "Check the date.");
   note.set_mined_day(event.mined_day());
   return {};
 }
 
 Result<void> restate_purchase(const Context& context, const v1::CorrectNote& event, v1::TradeNoteRecord& note) {
   if (event.mined_day() != 0)
-    return fail(Reason::CORRECTION_NOT_ALLOWED, "mined_day", "this field does not apply to a purchase note. Omit it.");
+    return fail(Reason::CORRECTION_NOT_ALLOWED, "mined_day", "this field does not apply to a purchase note",
+                "Omit it.");
   TRY(require_no_cycle(context, note, event.sources()));
   *note.mutable_sources() = event.sources();
   note.set_warranty_digest(event.warranty_digest());
@@ -96,8 +95,8 @@ Result<void> restate_note(const Context& context, const v1::CorrectNote& event, 
 Result<void> make_change(Context& context, const v1::CorrectLicence& event, Change& change) {
   TRY_ASSIGN(const auto before, load_mine_record<v1::LicenceRecord>(context, event, "licence"));
   if (event.cancel() && event.revive())
-    return fail(Reason::CORRECTION_NOT_ALLOWED, "revive",
-                "a correction cannot both cancel and revive a licence. Choose one.");
+    return fail(Reason::CORRECTION_NOT_ALLOWED, "revive", "a correction cannot both cancel and revive a licence",
+                "Choose one.");
   if (event.area() != before.area()) TRY(require_area_code(context, event.area()));
   if (event.area().empty() || !is_same_area(before.participant(), event.area(), before.area()))
     TRY(require_may_leave_area(context, before, "area"));
@@ -135,8 +134,9 @@ Result<void> make_change(Context& context, const v1::CorrectNote& event, Change&
   if (note.weight_centicarats() < note.drawn_centicarats())
     return fail(Reason::SOURCE_OVERDRAWN, event.cancel() ? "cancel" : "weight_centicarats",
                 concat({"purchases or exports draw ", format_hundredths(note.drawn_centicarats()),
-                        " ct from this note, which it must cover. First give them their true sources (event "
-                        "correct.note or correct.certificate)."}));
+                        " ct from this note, which it must cover"}),
+                Remedy("First give them their true sources (event correct.note or correct.certificate).",
+                       {"correct.note"}, ""));
   const bool adds_carats = note.weight_centicarats() > before.weight_centicarats();
   TRY_ASSIGN(const bool takes_more,
              redraw_notes(context, before.sources(), note.sources(),

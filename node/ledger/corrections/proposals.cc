@@ -215,35 +215,34 @@ void end_earlier_proposal(Context& context, v1::CorrectionQueue& queue) {
 Result<v1::CorrectionRecord> load_pending(const Context& context, const std::string& id) {
   auto correction = context.transaction.find<v1::CorrectionRecord>(id);
   if (!correction)
-    return fail(Reason::NOT_FOUND, "id",
-                concat({"the correction ", id,
-                        " is not on the ledger. Give the id from your list of tasks, such as BW-0002601-C1."}));
+    return fail(Reason::NOT_FOUND, "id", concat({"the correction ", id, " is not on the ledger"}),
+                "Give the id from your list of tasks, such as BW-0002601-C1.");
   const v1::CorrectionState state = correction_state(context, *correction);
   if (state == v1::CORRECTION_STATE_PENDING) return *std::move(correction);
   if (state == v1::CORRECTION_STATE_APPLIED)
-    return fail(Reason::WRONG_STATE, "id",
-                "the correction has already taken effect. If it is wrong, the record needs a further correction.");
+    return fail(Reason::WRONG_STATE, "id", "the correction has already taken effect",
+                "If it is wrong, the record needs a further correction.");
   // A motion's event is tried at the time when the motion closes.
   if (context.decision != nullptr && correction->state() == v1::CORRECTION_STATE_PENDING &&
       context.now.value >= correction->until_ms())
     return fail(
         Reason::WRONG_STATE, "id",
-        concat({"a motion must sign the correction before ", format_time(TimeMs{correction->until_ms()}),
-                ". If there is not enough time, ", correction->participant(), " must propose the correction again."}));
+        concat({"a motion must sign the correction before ", format_time(TimeMs{correction->until_ms()})}),
+        concat({"If there is not enough time, ", correction->participant(), " must propose the correction again."}));
   const char* ended = state == v1::CORRECTION_STATE_REFUSED ? "was refused" : "was withdrawn or replaced";
   const char* lapsed = valid_key_of(context, correction->signatures(0))
                            ? "has lapsed"
                            : "has lapsed, and the key that proposed it is no longer valid";
   return fail(Reason::WRONG_STATE, "id",
-              concat({"the correction ", state == v1::CORRECTION_STATE_LAPSED ? lapsed : ended,
-                      ". If it is still needed, ", correction->participant(), " must propose it again."}));
+              concat({"the correction ", state == v1::CORRECTION_STATE_LAPSED ? lapsed : ended}),
+              concat({"If it is still needed, ", correction->participant(), " must propose it again."}));
 }
 
 Result<void> refuse_unawaited(const Context& context, const v1::CorrectionRecord& correction) {
   return fail(Reason::SIGNER_NOT_AUTHORISED, "",
               concat({"the correction does not wait for ",
-                      context.decision != nullptr ? "a motion" : describe_signer(context.signer),
-                      ". It needs the signature of ", describe_missing_signatures(correction), "."}));
+                      context.decision != nullptr ? "a motion" : describe_signer(context.signer)}),
+              concat({"It needs the signature of ", describe_missing_signatures(correction), "."}));
 }
 
 }  // namespace
@@ -275,7 +274,8 @@ Result<void> propose_correction(Context& context, const Message& event) {
   if (bytes > kCorrectionBytesMax)
     return fail(Reason::RECORD_FULL, "",
                 concat({"the correction would have ", std::to_string(bytes), " bytes, but the limit is ",
-                        std::to_string(kCorrectionBytesMax), ". List fewer or shorter entries."}));
+                        std::to_string(kCorrectionBytesMax)}),
+                "List fewer or shorter entries.");
   TRY(charge_quota(context, bytes));
 
   kind.edit_queue(context, subject, [&](v1::CorrectionQueue& queue) {
@@ -294,21 +294,20 @@ Result<void> propose_correction(Context& context, const Message& event) {
 Result<void> apply(Context& context, const v1::CorrectSign& event) {
   TRY_ASSIGN(const v1::CorrectionRecord stored, load_pending(context, event.id()));
   if (event.envelope_id() != stored.envelope_id())
-    return fail(
-        Reason::WRONG_STATE, "envelope_id",
-        "the digest belongs to another proposal than this correction. Check the correction again before you sign.");
+    return fail(Reason::WRONG_STATE, "envelope_id", "the digest belongs to another proposal than this correction",
+                "Check the correction again before you sign.");
   if (!event.motion().empty() && context.decision == nullptr)
     return fail(Reason::NO_ADOPTED_MOTION, "motion",
-                concat({"the motion ", event.motion(),
-                        " does not contain this signature. Open a motion that proposes this event."}));
+                concat({"the motion ", event.motion(), " does not contain this signature"}),
+                "Open a motion that proposes this event.");
   const std::unique_ptr<Message> proposal = proposal_in(stored);
   Result<Change> change = forecast(context, *proposal, stored);
-  if (!change)
-    return fail(change.error().reason, "id",
-                concat({"the correction is no longer possible: ", change.error().message,
-                        change.error().reason == Reason::VIEWING_KEY
-                            ? ". Its proposer must withdraw it (event correct.reject) and repeat it."
-                            : ""}));
+  if (!change) {
+    Explanation message = change.error().message.prefixed("the correction is no longer possible: ");
+    if (change.error().reason == Reason::VIEWING_KEY)
+      message.add_remedy("Its proposer must withdraw it" + by_correction("correct.reject") + " and repeat it.");
+    return fail(change.error().reason, "id", message);
+  }
   v1::CorrectionRecord& correction = change->record;
   // If the need for a signature has ended, as with a lifted measure, the party that was asked can still complete it.
   if (const v1::CorrectionRecord& asked = correction.missing().empty() ? stored : correction;

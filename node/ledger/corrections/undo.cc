@@ -82,32 +82,30 @@ v1::CertificateState state_after(const Context& context, const v1::CertificateRe
 Result<void> require_unused_receipt(const v1::CertificateRecord& certificate) {
   if (used_centicarats(certificate) == 0) return {};
   return fail(Reason::WRONG_STATE, "number",
-              concat({"the receipt cannot be removed, because ", describe_use(certificate),
-                      " from it. If only its figures or a supplement are wrong, change them (event correct.receipt). "
-                      "Otherwise first ",
-                      advice_on_use(certificate)}));
+              concat({"the receipt cannot be removed, because ", describe_use(certificate), " from it"}),
+              "If only its figures or a supplement are wrong, change them" + by_correction("correct.receipt") +
+                  ". Otherwise first " + advice_on_use(certificate));
 }
 
 }  // namespace
 
 Result<void> CertificateChange::require_latest(v1::StepKind kind, const std::vector<CertificateStep>& steps) const {
   if (after_.state() == v1::CERTIFICATE_STATE_REPLACED)
-    return fail(
-        Reason::WRONG_STATE, "number",
-        concat({"the certificate was replaced, which cannot be undone. Correct ", after_.replaced_by(), " instead."}));
+    return fail(Reason::WRONG_STATE, "number", "the certificate was replaced, which cannot be undone",
+                concat({"Correct ", after_.replaced_by(), " instead."}));
   if (steps.empty())
     return fail(Reason::WRONG_STATE, "step",
-                concat({"the certificate has no ", step_label(kind), " or other step to undo. Check the number."}));
+                concat({"the certificate has no ", step_label(kind), " or other step to undo"}), "Check the number.");
   const CertificateStep& latest = steps.back();
   if (latest.kind == kind) return {};
   const bool exists = std::ranges::count(steps, kind, &CertificateStep::kind) > 0;
-  return fail(
-      Reason::WRONG_STATE, "step",
-      concat({"the latest step is the ", step_label(latest.kind), " that ", latest.entry.by(), " entered on ",
-              format_date(day_of(TimeMs{latest.entry.at_ms()})),
-              exists
-                  ? concat({". An office of ", latest.entry.by(), " must undo that step first (event correct.undo)."})
-                  : concat({", and the certificate has no ", step_label(kind), ". Check the number and the step."})}));
+  return fail(Reason::WRONG_STATE, "step",
+              concat({"the latest step is the ", step_label(latest.kind), " that ", latest.entry.by(), " entered on ",
+                      format_date(day_of(TimeMs{latest.entry.at_ms()})),
+                      exists ? "" : concat({", and the certificate has no ", step_label(kind)})}),
+              exists ? concat({"An office of ", latest.entry.by(), " must undo that step first"}) +
+                           by_correction("correct.undo") + "."
+                     : "Check the number and the step.");
 }
 
 Result<void> CertificateChange::remove_receipt() {
@@ -221,12 +219,12 @@ Result<void> CertificateChange::drop_receipt() {
 
 Result<void> CertificateChange::cancel() {
   if (!is_in_use(after_))
-    return fail(Reason::WRONG_STATE, "number",
-                concat({"the certificate is already ", state_label(after_.state()), ". No action is needed."}));
+    return fail(Reason::WRONG_STATE, "number", concat({"the certificate is already ", state_label(after_.state())}),
+                "No action is needed.");
   if (!is_recorded()) {
     if (after_.shipped_ms() == 0)
-      return fail(Reason::WRONG_STATE, "number",
-                  "the certificate has no shipment to cancel. Void it instead (event cert.void).");
+      return fail(Reason::WRONG_STATE, "number", "the certificate has no shipment to cancel",
+                  "Void it instead (event cert.void).");
     TRY(undo(v1::STEP_KIND_SHIPMENT));
     after_.set_state(v1::CERTIFICATE_STATE_VOIDED);
     after_.set_presented_twice(false);
@@ -236,9 +234,8 @@ Result<void> CertificateChange::cancel() {
   Context voiding = context_;
   voiding.event_name = "cert.void_record";
   if (!require_state(voiding, after_))
-    return fail(Reason::WRONG_STATE, "number",
-                concat({"the record is ", state_label(after_.state()),
-                        ". Its latest step must be undone first (event correct.undo)."}));
+    return fail(Reason::WRONG_STATE, "number", concat({"the record is ", state_label(after_.state())}),
+                "Its latest step must be undone first" + by_correction("correct.undo") + ".");
   TRY(drop_receipt());
   void_recording(context_, after_);
   // Recording a number again before voiding its first record must not be an easier way to remove an origin.

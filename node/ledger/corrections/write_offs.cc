@@ -14,14 +14,14 @@ namespace kimberlite::ledger {
 Result<void> make_change(Context& context, const v1::CorrectWriteOff& event, Change& change) {
   auto record = context.transaction.find<v1::WriteOffRecord>(event.id());
   if (!record)
-    return fail(Reason::NOT_FOUND, "id",
-                concat({"the write-off ", event.id(), " is not on the ledger. Check the id."}));
+    return fail(Reason::NOT_FOUND, "id", concat({"the write-off ", event.id(), " is not on the ledger"}),
+                "Check the id.");
   if (!acts_for(context, context.signer.party(), record->participant()))
-    return fail(Reason::WRONG_PARTY, "id",
-                concat({"only ", record->participant(), " can undo this write-off. Ask one of its offices to do so."}));
+    return fail(Reason::WRONG_PARTY, "id", concat({"only ", record->participant(), " can undo this write-off"}),
+                "Ask one of its offices to do so.");
   if (record->cancelled())
-    return fail(Reason::WRONG_STATE, "id",
-                "the write-off has already been undone. If it was right, enter it again (event stock.write_off).");
+    return fail(Reason::WRONG_STATE, "id", "the write-off has already been undone",
+                "If it was right, enter it again (event stock.write_off).");
   *change.record.mutable_before()->mutable_write_off() = *record;
   // No work limit applies here, as in return_draws(), so a source that is listed many times is written only once.
   std::map<std::string_view, std::int64_t> taken;

@@ -29,14 +29,13 @@ bool is_current_observer(const Context& context, std::string_view code) {
 Result<void> check_document_readers(const Context& context, const v1::DocumentAdd& event) {
   for (const std::string& reader : event.readers()) {
     if (std::ranges::count(event.readers(), reader) > 1)
-      return fail(Reason::FIELD_OUT_OF_RANGE, "readers", concat({reader, " is listed twice. List each reader once."}));
+      return fail(Reason::FIELD_OUT_OF_RANGE, "readers", concat({reader, " is listed twice"}),
+                  "List each reader once.");
     const bool is_applicant =
         context.transaction.contains(key_of<v1::ApplicationRecord>(reader)) && !is_member(context, reader);
     if (!is_applicant && !is_current_observer(context, reader))
-      return fail(Reason::NOT_A_PARTICIPANT, "readers",
-                  concat({reader,
-                          " is neither an observer nor an applicant. List only those, because participants can read "
-                          "every document."}));
+      return fail(Reason::NOT_A_PARTICIPANT, "readers", concat({reader, " is neither an observer nor an applicant"}),
+                  "List only those, because participants can read every document.");
   }
   return {};
 }
@@ -47,13 +46,13 @@ Result<void> name_review(const Context& context, const v1::DocumentAdd& event, v
   if (!review) return fail(review.error().reason, "review", review.error().message);
   const std::string& party = context.signer.party();
   if (party != review->leader() && party != review->participant() && party != acting_chair(context))
-    return fail(Reason::SIGNER_NOT_AUTHORISED, "review",
-                "only the team's leader, the reviewed participant or the Chair can add a file as the report of a "
-                "review. Omit the review.");
+    return fail(
+        Reason::SIGNER_NOT_AUTHORISED, "review",
+        "only the team's leader, the reviewed participant or the Chair can add a file as the report of a review",
+        "Omit the review.");
   if (review->state() != v1::REVIEW_STATE_PUBLISHED)
-    return fail(Reason::WRONG_STATE, "review",
-                concat({"the report of ", event.review(),
-                        " is not published yet. Omit the review, and name it when you publish the report."}));
+    return fail(Reason::WRONG_STATE, "review", concat({"the report of ", event.review(), " is not published yet"}),
+                "Omit the review, and name it when you publish the report.");
   if (review->digest() != event.digest())
     return fail(Reason::WRONG_DIGEST, "review", concat({"this file is not the published report of ", event.review()}));
 
@@ -89,9 +88,8 @@ Result<void> apply(Context& context, const v1::DocumentAdd& event) {
     record->set_added_ms(context.now.value);
   } else if (record->bytes() != event.bytes() || record->type() != event.type()) {
     return fail(Reason::EXISTS_ALREADY, record->bytes() != event.bytes() ? "bytes" : "type",
-                concat({context.signer.party(),
-                        " has already added this file with another size or type. Repeat the earlier values, or "
-                        "withdraw the document first."}));
+                concat({context.signer.party(), " has already added this file with another size or type"}),
+                "Repeat the earlier values, or withdraw the document first.");
   }
   record->set_audience(event.audience());
   *record->mutable_readers() = event.readers();
@@ -105,11 +103,10 @@ Result<void> apply(Context& context, const v1::DocumentWithdraw& event) {
   std::optional<v1::DocumentRecord> record = context.transaction.load<v1::DocumentRecord>(key);
   if (!record)
     return fail(Reason::NOT_FOUND, "digest",
-                concat({context.signer.party(),
-                        " has not added a document with this digest. Only the party that added a document can withdraw "
-                        "it, so check the digest and the signing key."}));
+                concat({context.signer.party(), " has not added a document with this digest"}),
+                "Only the party that added a document can withdraw it, so check the digest and the signing key.");
   if (record->withdrawn_ms() != 0)
-    return fail(Reason::WRONG_STATE, "digest", "the document is already withdrawn. No further action is needed.");
+    return fail(Reason::WRONG_STATE, "digest", "the document is already withdrawn", "No further action is needed.");
   record->set_withdrawn_ms(context.now.value);
   record->set_cause(event.cause());
   context.transaction.store(std::move(key), *record);

@@ -18,8 +18,8 @@ Result<void> check_new_keys(const Context& context, const v1::ParticipantAdmit& 
   if (context.transaction.contains(signing_key_key(event.root_key())))
     return fail(Reason::KEY_EXISTS, "root_key", "this key is already registered");
   if (event.node_key() == event.root_key())
-    return fail(Reason::KEY_EXISTS, "node_key",
-                "the node key must differ from the root key. Create a separate key for the node.");
+    return fail(Reason::KEY_EXISTS, "node_key", "the node key must differ from the root key",
+                "Create a separate key for the node.");
   if (!event.node_key().empty() && context.transaction.contains(signing_key_key(event.node_key())))
     return fail(Reason::KEY_EXISTS, "node_key", "this key is already registered");
   return {};
@@ -31,10 +31,9 @@ Result<void> admit_without_motion(Context& context, const v1::ParticipantAdmit& 
   TRY(require_chair(context));
   std::string key = key_of<v1::ParticipantRecord>(event.code());
   if (context.transaction.contains(key) || context.transaction.contains(key_of<v1::ObserverRecord>(event.code())))
-    return fail(
-        Reason::PARTICIPANT_EXISTS, "code",
-        concat({event.code(),
-                " is already the code of a participant or an observer. Check the code, or choose an unused one."}));
+    return fail(Reason::PARTICIPANT_EXISTS, "code",
+                concat({event.code(), " is already the code of a participant or an observer"}),
+                "Check the code, or choose an unused one.");
   TRY(check_new_keys(context, event));
 
   context.transaction.store(std::move(key), admitted_participant(context, event));

@@ -29,12 +29,13 @@ Result<void> check_withdrawal(const Context& context, const v1::CertificateRecor
   if (certificate.drawn_centicarats() != 0)
     return fail(Reason::WRONG_STATE, "number",
                 "the receipt cannot be withdrawn, because a re-export draws on these goods (its certificate lists them "
-                "as a source). If the re-export has not been shipped, void its certificate and try again.");
+                "as a source)",
+                "If the re-export has not been shipped, void its certificate and try again.");
   if (certificate.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY &&
       !acts_for(context, context.signer.party(), certificate.exporter()))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
-                "the exporter recorded this receipt from paper, so you cannot withdraw it. If it is wrong, attach a "
-                "note to the certificate (event cert.note).");
+                "the exporter recorded this receipt from paper, so you cannot withdraw it",
+                "If it is wrong, attach a note to the certificate (event cert.note).");
   if (certificate.receiving_body() != context.signer.holder())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
                 concat({"a receipt must be withdrawn by the office that confirmed it (",
@@ -55,9 +56,9 @@ Result<v1::CertificateRecord> load_undrawn_record(const Context& context, const 
   TRY(require_recorded(record));
   TRY(require_state(context, record));
   if (record.drawn_centicarats() == 0) return record;
-  return fail(Reason::WRONG_STATE, "number",
-              "the record cannot be changed, because a re-export draws on these goods. If the re-export has not been "
-              "shipped, void its certificate and try again. Otherwise attach a note (event cert.note).");
+  return fail(Reason::WRONG_STATE, "number", "the record cannot be changed, because a re-export draws on these goods",
+              "If the re-export has not been shipped, void its certificate and try again. Otherwise attach a note "
+              "(event cert.note).");
 }
 
 }  // namespace
@@ -90,16 +91,16 @@ Result<void> amend_undrawn_record(Context& context, const v1::CertificateAmendRe
   TRY_ASSIGN(const v1::CertificateRecord before, load_undrawn_record(context, event.number()));
   if (before.revision() >= kRevisionsMax)
     return fail(Reason::RECORD_FULL, "number",
-                concat({"a record can have at most ", std::to_string(kRevisionsMax),
-                        " revisions. Replace the record in one transaction (`kimberlite record --replaces`)."}));
+                concat({"a record can have at most ", std::to_string(kRevisionsMax), " revisions"}),
+                "Replace the record in one transaction (`kimberlite record --replaces`).");
   v1::CertificateRecord record = before;
   copy_printed_fields(event, record);
   OriginSet united = origins_of(record);
   united.add(origins_of(before));
   if (united != origins_of(record))
     return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
-                concat({"an amendment must keep all recorded origins (", origins_of(before).to_string(),
-                        "). To remove one, replace the record in one transaction (`kimberlite record --replaces`)."}));
+                concat({"an amendment must keep all recorded origins (", origins_of(before).to_string(), ")"}),
+                "To remove one, replace the record in one transaction (`kimberlite record --replaces`).");
   if (record.late_cause().empty() && record.expiry_day() < day_of(TimeMs{record.issued_ms()}))
     record.set_late_cause(event.cause());
   TRY(check_printed_fields(context, record, Deadline::kEnforced));

@@ -19,8 +19,8 @@ Result<void> close_incident_by_newest_report(Context& context, const v1::Inciden
                                                  exporter.empty() ? "" : " or ", exporter}));
   const auto has_answered = [&](const std::string& who) { return has_responded_since(record, who, 0); };
   if (has_answered(party))
-    return fail(Reason::EXISTS_ALREADY, "number",
-                concat({party, " has already responded to this incident. No action is needed."}));
+    return fail(Reason::EXISTS_ALREADY, "number", concat({party, " has already responded to this incident"}),
+                "No action is needed.");
   add_incident_response(context, event, record);
   // An exporter that is not a member has no key to respond with.
   if (has_answered(reporter) && (has_answered(exporter) || !is_member(context, exporter)))

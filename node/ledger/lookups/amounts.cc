@@ -39,7 +39,7 @@ Result<void> require_rough_once(const HsLines& lines) {
     const auto same_code = [&code](const v1::HsLine& line) { return line.code() == code; };
     if (std::any_of(lines.begin(), lines.begin() + index, same_code))
       return fail(Reason::HS_NOT_ROUGH, line_field(index, "code"),
-                  concat({"the HS code ", code, " appears in two lines. Combine them into one line."}));
+                  concat({"the HS code ", code, " appears in two lines"}), "Combine them into one line.");
   }
   return {};
 }
@@ -50,9 +50,8 @@ Result<void> require_sum(const HsLines& lines, std::int64_t (v1::HsLine::*amount
   for (const v1::HsLine& line : lines) {
     const std::optional<std::int64_t> next = checked_add(sum, (line.*amount)());
     if (!next)
-      return fail(
-          Reason::BAD_AMOUNT, "hs_lines",
-          concat({"the total ", what, " of the HS lines is too large. Check the weight and the value in each line."}));
+      return fail(Reason::BAD_AMOUNT, "hs_lines", concat({"the total ", what, " of the HS lines is too large"}),
+                  "Check the weight and the value in each line.");
     sum = *next;
   }
   if (sum == header) return {};

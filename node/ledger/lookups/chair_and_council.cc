@@ -47,10 +47,8 @@ Result<void> require_chair_on(const Context& context, std::string_view party) {
 
 Result<void> require_impartial_chair(const Context& context, std::string_view party) {
   if (context.decision != nullptr || context.signer.party() != party) return require_chair_on(context, party);
-  return fail(Reason::NOT_ELIGIBLE, "",
-              concat({party,
-                      " cannot decide a case about itself. The Chair must sign, or the Vice-Chair if the case is about "
-                      "the Chair."}));
+  return fail(Reason::NOT_ELIGIBLE, "", concat({party, " cannot decide a case about itself"}),
+              "The Chair must sign, or the Vice-Chair if the case is about the Chair.");
 }
 
 bool signed_by_root_of(const Context& context, std::string_view participant) {

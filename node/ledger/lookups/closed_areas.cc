@@ -48,15 +48,14 @@ Result<void> require_area_open(const Context& context, std::string_view particip
     const bool is_named = closure_names(context, participant, closure, zone);
     if (!closure_applies(context, closure) || (!zone.empty() && !is_named)) continue;
     if (zone.empty())
-      return fail(
-          Reason::ZONE_NOT_ALLOWED, "zone",
-          concat({"the area ", closure.zone(), " is closed, so every certificate for diamonds mined in ", participant,
-                  " must name its zone of mining. Set the certificate's zone to the area where the diamonds were ",
-                  "mined."}));
+      return fail(Reason::ZONE_NOT_ALLOWED, "zone",
+                  concat({"the area ", closure.zone(), " is closed, so every certificate for diamonds mined in ",
+                          participant, " must name its zone of mining"}),
+                  "Set the certificate's zone to the area where the diamonds were mined.");
     return fail(Reason::ZONE_NOT_ALLOWED, "zone",
                 concat({"the area ", closure.zone(), " has been closed since ",
-                        format_date(day_of(TimeMs{closure.from_ms()})), " (reason: ", closure.cause(),
-                        "). Diamonds mined there cannot be exported until the area is reopened."}));
+                        format_date(day_of(TimeMs{closure.from_ms()})), " (reason: ", closure.cause(), ")"}),
+                "Diamonds mined there cannot be exported until the area is reopened.");
   }
   return {};
 }
@@ -77,8 +76,8 @@ Result<void> require_open_when_mined(const v1::ClosedAreasRecord& areas, std::st
   if (closure == nullptr) return {};
   return fail(Reason::ZONE_NOT_ALLOWED, "mined_day",
               concat({"the area ", closure->zone(), " was closed on ", format_date(mined_day),
-                      " (reason: ", closure->cause(), "), and diamonds mined during a closure cannot be entered. ",
-                      "Check the date and the licence. If both are right, do not certify the goods."}));
+                      " (reason: ", closure->cause(), "), and diamonds mined during a closure cannot be entered"}),
+              "Check the date and the licence. If both are right, do not certify the goods.");
 }
 
 }  // namespace kimberlite::ledger

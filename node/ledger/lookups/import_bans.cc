@@ -5,6 +5,7 @@
 
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/origin_set.h"
+#include "node/ledger/stored_sentences.h"
 #include "proto/base/civil_time.h"
 #include "proto/rules_features.h"
 
@@ -27,8 +28,7 @@ std::optional<v1::BanRecord> ban_in_force(const Transaction& transaction, std::u
 }
 
 ApplicableBan describe_ban(v1::BanRecord ban, std::string_view goods) {
-  std::string description =
-      concat({ban.importer(), " bans imports of diamonds ", goods, " (legal basis: ", ban.instrument(), ")"});
+  std::string description = stored_sentences::imports_banned(ban.importer(), goods, ban.instrument());
   return {std::move(ban), std::move(description)};
 }
 
@@ -55,15 +55,15 @@ std::optional<ApplicableBan> find_import_ban(const Transaction& transaction, std
   };
   const OriginSet origins = origins_of(certificate);
   for (const std::string& origin : origins.known)
-    if (auto ban = ban_on(origin)) return describe_ban(*std::move(ban), concat({"from ", origin}));
+    if (auto ban = ban_on(origin)) return describe_ban(*std::move(ban), stored_sentences::goods_of_origin(origin));
   if (!has_feature(rules_version, RulesFeature::kOriginSets)) return std::nullopt;
 
   if (auto ban = ban_on(certificate.exporter()); ban && ban->covers_exports())
-    return describe_ban(*std::move(ban), concat({"that are exported from ", certificate.exporter()}));
+    return describe_ban(*std::move(ban), stored_sentences::goods_of_exporter(certificate.exporter()));
   if (!origins.has_unknown) return std::nullopt;
   const auto covering = transaction.find<v1::UnknownOriginBans>(importer).value_or(v1::UnknownOriginBans());
   for (const std::string& origin : covering.origins())
-    if (auto ban = ban_on(origin)) return describe_ban(*std::move(ban), "of unknown origin");
+    if (auto ban = ban_on(origin)) return describe_ban(*std::move(ban), stored_sentences::goods_of_unknown_origin());
   return std::nullopt;
 }
 

@@ -15,7 +15,7 @@ namespace kimberlite::ledger {
 /// A ban that covers a certificate.
 struct ApplicableBan {
   v1::BanRecord ban;
-  /// A clause for messages, such as "EC bans imports of diamonds from RU (legal basis: Regulation 833/2014)".
+  /// A stored sentence, such as "EC bans imports of diamonds from RU (legal basis: Regulation 833/2014)".
   std::string description;
 };
 

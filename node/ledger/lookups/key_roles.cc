@@ -77,8 +77,8 @@ Result<void> require_root(const v1::KeyRecord& key) {
 Result<void> require_named_office(const v1::KeyRecord& key, std::string_view office) {
   if (key.holder() != office)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "body",
-                concat({"the event names the office ", office, ", but is signed with the key of ", key.holder(),
-                        ". Name the office that signs, or sign with the key of the named office."}));
+                concat({"the event names the office ", office, ", but is signed with the key of ", key.holder()}),
+                "Name the office that signs, or sign with the key of the named office.");
   return {};
 }
 

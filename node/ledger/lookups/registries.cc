@@ -50,8 +50,8 @@ Result<void> require_digits(const Context& context, std::string_view number, std
                             std::string_view remedy) {
   if (!context.has(RulesFeature::kPrefixDigits) || number.size() == prefix_in(number).size() + 1 + digits) return {};
   return fail(Reason::MALFORMED_NUMBER, "number",
-              concat({"numbers with the prefix ", prefix_in(number), " must have ", std::to_string(digits),
-                      " digits. Check the number, including its leading zeros. If it is printed that way, ", remedy}));
+              concat({"numbers with the prefix ", prefix_in(number), " must have ", std::to_string(digits), " digits"}),
+              concat({"Check the number, including its leading zeros. If it is printed that way, ", remedy}));
 }
 
 }  // namespace
@@ -77,8 +77,8 @@ Result<void> require_printed_number(const Context& context, const std::string& e
   const std::string spelling = padded_to(number, digits);
   if (spelling == number) return {};
   return fail(Reason::MALFORMED_NUMBER, "number",
-              concat({"leading zeros do not make another number, and the ledger writes this one as ", spelling,
-                      ". Enter it in that form."}));
+              concat({"leading zeros do not make another number, and the ledger writes this one as ", spelling}),
+              "Enter it in that form.");
 }
 
 std::string ledger_spelling(const Context& context, std::string_view number) {

@@ -40,8 +40,8 @@ Result<v1::BanRecord> load_own_ban(const Context& context, const std::string& or
   auto ban = context.transaction.load<v1::BanRecord>(ban_key(context, origin));
   if (ban && ban->to_ms() == 0) return *std::move(ban);
   return fail(Reason::NOT_FOUND, "origin",
-              concat({context.signer.party(), " has no import ban on diamonds from ", origin,
-                      ". Check the code of the origin whose ban you want to ", verb, "."}));
+              concat({context.signer.party(), " has no import ban on diamonds from ", origin}),
+              concat({"Check the code of the origin whose ban you want to ", verb, "."}));
 }
 
 template <typename Event>
@@ -67,9 +67,9 @@ Result<void> apply(Context& context, const v1::BanImpose& event) {
   const auto existing = context.transaction.load<v1::BanRecord>(ban_key(context, event.origin()));
   if (existing && existing->to_ms() == 0)
     return fail(Reason::EXISTS_ALREADY, "origin",
-                concat({context.signer.party(), " already bans imports of diamonds from ", event.origin(),
-                        states_start ? ". To change the ban's scope or start, amend it (event ban.amend)."
-                                     : ". No action is needed.",
+                concat({context.signer.party(), " already bans imports of diamonds from ", event.origin()}),
+                concat({states_start ? "To change the ban's scope or start, amend it (event ban.amend)."
+                                     : "No action is needed.",
                         " To ban another origin, give its code."}));
   v1::BanRecord ban;
   ban.set_importer(context.signer.party());
@@ -86,7 +86,7 @@ Result<void> apply(Context& context, const v1::BanAmend& event) {
   v1::BanRecord ban = before;
   TRY(set_ban_scope(context, event, ban));
   if (serialize_canonical(ban) == serialize_canonical(before))
-    return fail(Reason::EXISTS_ALREADY, "", "the ban already has this scope and start. Give what should change.");
+    return fail(Reason::EXISTS_ALREADY, "", "the ban already has this scope and start", "Give what should change.");
   ban.set_entered_ms(context.now.value);
   store_ban(context, ban, before.covers_unknown());
   return {};

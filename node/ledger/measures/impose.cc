@@ -24,8 +24,8 @@ namespace {
 Result<void> check_imposer(const v1::MeasureImpose& event, std::string_view signer) {
   if (event.imposed_by() != signer)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "imposed_by",
-                concat({"the measure is signed by ", signer, ", but names ", event.imposed_by(),
-                        " as its author. Set imposed_by to ", signer, "."}));
+                concat({"the measure is signed by ", signer, ", but names ", event.imposed_by(), " as its author"}),
+                concat({"Set imposed_by to ", signer, "."}));
   return {};
 }
 
@@ -42,13 +42,14 @@ Result<void> check_may_impose(const Context& context, const v1::MeasureImpose& e
     if (motion_suffices && context.decision != nullptr) {
       if (!event.resolution().empty()) return {};
       return fail(Reason::MISSING_FIELD, "resolution",
-                  "an embargo by motion must cite the resolution that it carries out. Give its number "
-                  "(resolution), such as S/RES/1643 (2005).");
+                  "an embargo by motion must cite the resolution that it carries out",
+                  "Give its number (resolution), such as S/RES/1643 (2005).");
     }
     if (!signed_by_security_council(context))
       return fail(Reason::SIGNER_NOT_AUTHORISED, "kind",
                   concat({"an embargo on an origin must be signed by the UN Security Council's sanctions key, not by ",
-                          describe_signer(context.signer), motion_suffices ? kProposeInstead : ""}));
+                          describe_signer(context.signer)}),
+                  motion_suffices ? kProposeInstead : "");
     return check_imposer(event, kSecurityCouncil);
   }
   if (is_voluntary_suspension(context, event)) return check_imposer(event, event.target());
@@ -65,8 +66,8 @@ bool needs_motion(const Context& context, const v1::MeasureImpose& event) {
 Result<void> check_adopted(const v1::MeasureImpose& event) {
   if (event.imposed_by() == "PLENARY" || event.imposed_by() == "CHAIR") return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "imposed_by",
-              concat({"a measure that is adopted by motion cannot name ", event.imposed_by(),
-                      " as its author. Set imposed_by to PLENARY or CHAIR."}));
+              concat({"a measure that is adopted by motion cannot name ", event.imposed_by(), " as its author"}),
+              "Set imposed_by to PLENARY or CHAIR.");
 }
 
 /// Allows a self-suspension only for a member that has no active one. This keeps the list of measures on the
@@ -78,18 +79,18 @@ Result<void> check_voluntary_suspension(const Context& context, const v1::Measur
     return fail(Reason::NOT_A_PARTICIPANT, "target", concat({event.target(), " is not currently a participant"}));
   if (const auto existing = self_suspension(context, event.target()))
     return fail(Reason::DUPLICATE_MEASURE, "target",
-                concat({event.target(), " has already suspended itself with the measure ", existing->id(),
-                        ". No action is needed."}));
+                concat({event.target(), " has already suspended itself with the measure ", existing->id()}),
+                "No action is needed.");
   return {};
 }
 
 Result<void> check_term(const Context& context, const v1::MeasureImpose& event) {
   if (!context.has(RulesFeature::kMotionsLapse) || event.until_ms() == 0 || event.until_ms() > context.now.value)
     return {};
-  return fail(
-      Reason::BAD_DATES, "until_ms",
-      concat({"the measure's term ends at ", format_time(TimeMs{event.until_ms()}), ", which is not after its start, ",
-              format_time(context.now), ". Propose the measure with a later end of term."}));
+  return fail(Reason::BAD_DATES, "until_ms",
+              concat({"the measure's term ends at ", format_time(TimeMs{event.until_ms()}),
+                      ", which is not after its start, ", format_time(context.now)}),
+              "Propose the measure with a later end of term.");
 }
 
 void store_measure(Context& context, const std::string& id, const v1::MeasureImpose& event) {
@@ -115,9 +116,8 @@ void store_measure(Context& context, const std::string& id, const v1::MeasureImp
 
 Result<void> apply(Context& context, const v1::MeasureImpose& event) {
   if (event.kind() > v1::MEASURE_KIND_MONITORED_EXPORT && !context.has(RulesFeature::kPartialExportMeasure))
-    return fail(Reason::NOT_YET_IN_FORCE, "kind",
-                "this kind of measure requires rules version 2. Choose another kind, or wait until the network has "
-                "upgraded its rules.");
+    return fail(Reason::NOT_YET_IN_FORCE, "kind", "this kind of measure requires rules version 2",
+                "Choose another kind, or wait until the network has upgraded its rules.");
   TRY(check_may_impose(context, event));
   const std::optional<std::string> id = unused_id(context, key_of<v1::MeasureRecord>(), event.id());
   if (!id)

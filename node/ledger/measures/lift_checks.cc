@@ -23,11 +23,12 @@ Result<void> require_imposing_authority(const Context& context, const v1::Measur
   const bool is_council_measure = measure.imposed_by() == kSecurityCouncil;
   const bool own = measure.kind() == v1::MEASURE_KIND_SELF_SUSPENSION && signed_by_root_of(context, measure.target());
   if (is_council_measure ? signed_by_security_council(context) : own || require_chair(context).has_value()) return {};
-  const char* advice = is_council_measure ? kProposeInstead : ". To open a motion, run the command with `--propose`.";
+  const char* advice = is_council_measure ? kProposeInstead : "To open a motion, run the command with `--propose`.";
   return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
               concat({"a measure imposed by ", measure.imposed_by(), " must be lifted or renewed with ",
                       is_council_measure ? "the UN Security Council's sanctions key" : "the Chair's root key",
-                      ", not with ", describe_signer(context.signer), motion_suffices ? advice : ""}));
+                      ", not with ", describe_signer(context.signer)}),
+              motion_suffices ? advice : "");
 }
 
 }  // namespace kimberlite::ledger

@@ -9,9 +9,9 @@
 
 namespace kimberlite::ledger {
 
-/// The end of an error for an event that a motion can decide in place of the sanctions key.
+/// The remedy for an event that a motion can decide in place of the sanctions key.
 inline constexpr const char* kProposeInstead =
-    ". Without that key, open a motion that cites the resolution: run the command with `--propose`.";
+    "Without that key, open a motion that cites the resolution: run the command with `--propose`.";
 
 /// Loads a measure. Fails with NO_SUCH_MEASURE if it does not exist or has been lifted.
 Result<v1::MeasureRecord> load_unlifted_measure(const Context& context, const std::string& id);

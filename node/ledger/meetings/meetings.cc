@@ -17,9 +17,8 @@ Result<void> check_attendance(const Context& context, const v1::MeetingReport& e
   for (const std::string& party : event.attendance())
     if (!context.transaction.contains(key_of<v1::ParticipantRecord>(party)) &&
         !context.transaction.contains(key_of<v1::ObserverRecord>(party)))
-      return fail(
-          Reason::NOT_FOUND, "attendance",
-          concat({party, " is neither a participant nor an observer. Check the codes in the attendance list."}));
+      return fail(Reason::NOT_FOUND, "attendance", concat({party, " is neither a participant nor an observer"}),
+                  "Check the codes in the attendance list.");
   return {};
 }
 
@@ -39,18 +38,18 @@ Result<void> apply(Context& context, const v1::MeetingReport& event) {
   TRY(require_chair(context));
   const auto before = context.transaction.find<v1::MeetingRecord>(event.id());
   if (before && !context.has(RulesFeature::kReplaceableMinutes))
-    return fail(Reason::EXISTS_ALREADY, "id",
-                concat({"the meeting ", event.id(), " is already on the ledger. For a new meeting, use another id."}));
+    return fail(Reason::EXISTS_ALREADY, "id", concat({"the meeting ", event.id(), " is already on the ledger"}),
+                "For a new meeting, use another id.");
   if (before && before->recorded_ms() != 0 && event.cause().empty())
     return fail(Reason::ALREADY_REPORTED, "cause",
-                concat({"the minutes of the meeting ", event.id(),
-                        " are already recorded. To replace them, give the reason in the field \"cause\"."}));
+                concat({"the minutes of the meeting ", event.id(), " are already recorded"}),
+                "To replace them, give the reason in the field \"cause\".");
   if (event.to_day() < event.from_day())
     return fail(Reason::BAD_DATES, "to_day", "the last day of the meeting must not be before its first day");
   if (event.to_day() > day_of(context.now))
     return fail(Reason::BAD_DATES, "to_day",
-                concat({"the last day of the meeting is after today, ", format_date(day_of(context.now)),
-                        ". Record the meeting when it is over."}));
+                concat({"the last day of the meeting is after today, ", format_date(day_of(context.now))}),
+                "Record the meeting when it is over.");
   if (context.has(RulesFeature::kAttendanceChecked)) TRY(check_attendance(context, event));
   v1::MeetingRecord record;
   if (context.has(RulesFeature::kReplaceableMinutes))
@@ -58,9 +57,8 @@ Result<void> apply(Context& context, const v1::MeetingReport& event) {
   for (const std::string& id : event.recommendations()) {
     const auto recommendation = context.transaction.find<v1::RecommendationRecord>(id);
     if (!recommendation)
-      return fail(Reason::NOT_FOUND, "recommendations",
-                  concat({"the recommendation ", id,
-                          " is not on the ledger. Check the ids in the meeting's list of recommendations."}));
+      return fail(Reason::NOT_FOUND, "recommendations", concat({"the recommendation ", id, " is not on the ledger"}),
+                  "Check the ids in the meeting's list of recommendations.");
     v1::StockLine& line = *record.add_stock();
     line.set_recommendation(id);
     line.set_state(recommendation->state());

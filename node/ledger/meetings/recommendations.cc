@@ -70,14 +70,13 @@ Result<void> check_progress_signer(const Context& context, const v1::Recommendat
 Result<void> apply(Context& context, const v1::RecommendationMake& event) {
   TRY(require_participant(context));
   if (context.transaction.contains(key_of<v1::RecommendationRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id",
-                concat({"the recommendation ", event.id(),
-                        " is already on the ledger. For a new recommendation, use another id."}));
+    return fail(Reason::EXISTS_ALREADY, "id", concat({"the recommendation ", event.id(), " is already on the ledger"}),
+                "For a new recommendation, use another id.");
   const bool to_all = context.has(RulesFeature::kRecommendationsToAll) && event.owner() == kAll;
   if (!to_all && !is_member(context, event.owner()) &&
       !context.transaction.contains(key_of<v1::GroupRecord>(event.owner())))
     return fail(Reason::NOT_FOUND, "owner",
-                concat({event.owner(), " is neither a current participant nor a working group. Check the code."}));
+                concat({event.owner(), " is neither a current participant nor a working group"}), "Check the code.");
   TRY(require_connected(context, event.owner(), "owner"));
   v1::RecommendationRecord record;
   record.set_id(event.id());
@@ -95,8 +94,8 @@ Result<void> record_progress(Context& context, const v1::RecommendationProgress&
                              ProgressSignerCheck check_role) {
   auto record = context.transaction.find<v1::RecommendationRecord>(event.id());
   if (!record)
-    return fail(Reason::NOT_FOUND, "id",
-                concat({"the recommendation ", event.id(), " is not on the ledger. Check the recommendation's id."}));
+    return fail(Reason::NOT_FOUND, "id", concat({"the recommendation ", event.id(), " is not on the ledger"}),
+                "Check the recommendation's id.");
   const auto step = std::ranges::find_if(
       kSteps, [&](const Step& one) { return one.from == record->state() && one.to == event.state(); });
   if (step == kSteps.end())

@@ -35,10 +35,8 @@ std::int64_t session_end_ms(const Context& context, const v1::MeetingRecord& mee
 Result<v1::MeetingRecord> load_convened_meeting(const Context& context, const std::string& id) {
   auto meeting = context.transaction.find<v1::MeetingRecord>(id);
   if (!meeting || meeting->begins_ms() == 0)
-    return fail(Reason::NOT_FOUND, "meeting",
-                concat({"the meeting ", id,
-                        " has not been convened. Check the meeting's id, or ask the Chair to convene the meeting "
-                        "(event meeting.convene)."}));
+    return fail(Reason::NOT_FOUND, "meeting", concat({"the meeting ", id, " has not been convened"}),
+                "Check the meeting's id, or ask the Chair to convene the meeting (event meeting.convene).");
   return *std::move(meeting);
 }
 
@@ -47,9 +45,8 @@ Result<v1::MeetingRecord> load_meeting_in_session(const Context& context, const 
   if (!meeting) return meeting;
   const TimeMs end{session_end_ms(context, *meeting)};
   if (context.now.value < meeting->begins_ms() || context.now >= end)
-    return fail(Reason::WRONG_STATE, "meeting",
-                concat({"the meeting ", id,
-                        " is not in session. Check the meeting's id and the time. This event is accepted only between ",
+    return fail(Reason::WRONG_STATE, "meeting", concat({"the meeting ", id, " is not in session"}),
+                concat({"Check the meeting's id and the time. This event is accepted only between ",
                         format_time(TimeMs{meeting->begins_ms()}), " and ", format_time(end), "."}));
   return meeting;
 }
@@ -60,12 +57,12 @@ Result<void> check_notice_and_length(const Context& context, const v1::MeetingCo
       parameters.has_meeting_notice_days() ? parameters.meeting_notice_days() : kMeetingNoticeDaysDefault;
   if (const TimeMs earliest{context.now.value + days * kDayMs}; event.begins_ms() < earliest.value)
     return fail(Reason::PERIOD_TOO_SHORT, "begins_ms",
-                concat({"a meeting must be convened at least ", std::to_string(days),
-                        " days in advance. Set its start to ", format_time(earliest), " or later."}));
+                concat({"a meeting must be convened at least ", std::to_string(days), " days in advance"}),
+                concat({"Set its start to ", format_time(earliest), " or later."}));
   if (event.ends_ms() - event.begins_ms() <= kMeetingDaysMax * kDayMs) return {};
   return fail(Reason::BAD_DATES, "ends_ms",
-              concat({"a meeting can last at most ", std::to_string(kMeetingDaysMax),
-                      " days. Set an earlier end, or convene a second meeting."}));
+              concat({"a meeting can last at most ", std::to_string(kMeetingDaysMax), " days"}),
+              "Set an earlier end, or convene a second meeting.");
 }
 
 }  // namespace
@@ -87,8 +84,8 @@ Result<int> supports_in_meeting(const Context& context, const std::string& id, T
     return fail(Reason::WRONG_STATE, "meeting",
                 concat({std::to_string(present), " of ", std::to_string(members),
                         " participants have signed in, but a meeting needs more than half of all participants before a "
-                        "motion can be opened. Wait until more "
-                        "have signed in (event meeting.sign_in)."}));
+                        "motion can be opened"}),
+                "Wait until more have signed in (event meeting.sign_in).");
   return static_cast<int>(present / 2) + 1;
 }
 
@@ -96,10 +93,10 @@ Result<void> require_deadline_in_meeting(const Context& context, const std::stri
   TRY_ASSIGN(const v1::MeetingRecord meeting, load_convened_meeting(context, id));
   const TimeMs end{session_end_ms(context, meeting)};
   if (closes.value >= meeting.begins_ms() && closes <= end) return {};
-  return fail(
-      Reason::BAD_DATES, "closes_ms",
-      concat({"the motion must close during the meeting ", id, ", between ", format_time(TimeMs{meeting.begins_ms()}),
-              " and ", format_time(end), ". Choose a deadline in that time, or open the motion without a meeting."}));
+  return fail(Reason::BAD_DATES, "closes_ms",
+              concat({"the motion must close during the meeting ", id, ", between ",
+                      format_time(TimeMs{meeting.begins_ms()}), " and ", format_time(end)}),
+              "Choose a deadline in that time, or open the motion without a meeting.");
 }
 
 Result<void> require_presence(const Context& context, const std::string& id) {
@@ -109,15 +106,15 @@ Result<void> require_presence(const Context& context, const std::string& id) {
   if (meeting && context.has(RulesFeature::kMeetingNotice) && context.now.value >= session_end_ms(context, *meeting))
     return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-              concat({context.signer.party(), " has not signed in to the meeting ", id,
-                      ", which decides this motion. Sign in first (event meeting.sign_in)."}));
+              concat({context.signer.party(), " has not signed in to the meeting ", id, ", which decides this motion"}),
+              "Sign in first (event meeting.sign_in).");
 }
 
 Result<void> apply(Context& context, const v1::MeetingConvene& event) {
   TRY(require_chair(context));
   if (context.transaction.contains(key_of<v1::MeetingRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id",
-                concat({"the meeting ", event.id(), " is already on the ledger. For a new meeting, use another id."}));
+    return fail(Reason::EXISTS_ALREADY, "id", concat({"the meeting ", event.id(), " is already on the ledger"}),
+                "For a new meeting, use another id.");
   if (event.ends_ms() <= std::max(event.begins_ms(), context.now.value))
     return fail(Reason::BAD_DATES, "ends_ms",
                 concat({"the end of the meeting must be after its start and after the ledger's time, ",
@@ -142,8 +139,8 @@ Result<void> apply(Context& context, const v1::MeetingSignIn& event) {
   if (!meeting) return fail(meeting.error().reason, "id", meeting.error().message);
   const std::string& party = context.signer.party();
   if (signed_in(*meeting, party))
-    return fail(Reason::EXISTS_ALREADY, "id",
-                concat({party, " has already signed in to this meeting. No action is needed."}));
+    return fail(Reason::EXISTS_ALREADY, "id", concat({party, " has already signed in to this meeting"}),
+                "No action is needed.");
   meeting->add_signed_in(party);
   std::ranges::sort(*meeting->mutable_signed_in());
   context.transaction.store(key_of<v1::MeetingRecord>(event.id()), *meeting);

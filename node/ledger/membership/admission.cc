@@ -48,9 +48,8 @@ Result<void> check_root_key(const Context& context, const v1::ParticipantAdmit& 
   if (!returns && known) return fail(Reason::KEY_EXISTS, "root_key", "this key is already registered");
   if (returns && !(own && known->revoked_ms() == 0))
     return fail(Reason::UNKNOWN_KEY, "root_key",
-                concat({event.code(),
-                        " is a former participant, and this is not its current root key. Admit it with the root key "
-                        "that it already has on the ledger."}));
+                concat({event.code(), " is a former participant, and this is not its current root key"}),
+                "Admit it with the root key that it already has on the ledger.");
   return {};
 }
 
@@ -72,9 +71,8 @@ Result<void> assign_territories(Context& context, const v1::ParticipantAdmit& ev
   const std::string& parent = event.splits_from();
   // The parent must not be able to block an adopted admission by leaving.
   if (!parent.empty() && !context.carries_out_protected_motion() && !is_member(context, parent))
-    return fail(
-        Reason::NOT_A_PARTICIPANT, "splits_from",
-        concat({parent, " is not currently a participant. Name the participant that the new one separates from."}));
+    return fail(Reason::NOT_A_PARTICIPANT, "splits_from", concat({parent, " is not currently a participant"}),
+                "Name the participant that the new one separates from.");
   // Include the participant's own code, because a merger may have assigned that territory to another participant.
   std::set<std::string> territories(event.territories().begin(), event.territories().end());
   territories.insert(event.code());
@@ -107,8 +105,8 @@ OriginSet declared_origins(const v1::ParticipantAdmit& event, const v1::OpeningS
 Result<void> put_stock(Context& context, const v1::ParticipantAdmit& event) {
   for (const v1::LotOrigin& entry : event.stock_origins())
     if (std::ranges::count(event.stock(), entry.lot(), &v1::OpeningStock::lot) == 0)
-      return fail(Reason::NOT_FOUND, "stock_origins",
-                  concat({"the admission has no lot ", entry.lot(), ". Check the name, or add the lot to the stock."}));
+      return fail(Reason::NOT_FOUND, "stock_origins", concat({"the admission has no lot ", entry.lot()}),
+                  "Check the name, or add the lot to the stock.");
   for (const v1::OpeningStock& stock : event.stock()) {
     v1::LotRecord lot;
     lot.set_lot(stock.lot());
@@ -154,13 +152,11 @@ void clear_recovery_keys(Context& context, v1::KeyRecord& root) {
 /// `connects` is true if the event connects a member, which no measure prevents.
 Result<void> check_candidate(const Context& context, const v1::ParticipantAdmit& event, bool connects) {
   if (context.has(RulesFeature::kAdmissionNeedsMemberStates) && event.member_states() == 0)
-    return fail(Reason::MISSING_FIELD, "member_states",
-                "a participant must represent at least one state. Set member_states to the number of countries that it "
-                "represents, which is 1 for a single country.");
+    return fail(Reason::MISSING_FIELD, "member_states", "a participant must represent at least one state",
+                "Set member_states to the number of countries that it represents, which is 1 for a single country.");
   if (is_member(context, event.code()) && !connects)
-    return fail(
-        Reason::ALREADY_ON_ROLL, "code",
-        concat({event.code(), " is already a participant. Check the code of the applicant that you want to admit."}));
+    return fail(Reason::ALREADY_ON_ROLL, "code", concat({event.code(), " is already a participant"}),
+                "Check the code of the applicant that you want to admit.");
   TRY(require_chair(context));
   if (const auto bar = admission_bar(context, event.code()); bar && !connects)
     return fail(Reason::CANDIDATE_EMBARGOED, "code",
@@ -210,8 +206,8 @@ Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
   TRY(check_candidate(context, event, connects));
   TRY(use_adopted_motion(context, event));
   if (context.transaction.contains(key_of<v1::ObserverRecord>(event.code())))
-    return fail(Reason::PARTICIPANT_EXISTS, "code",
-                concat({event.code(), " is already the code of an observer. Choose another code."}));
+    return fail(Reason::PARTICIPANT_EXISTS, "code", concat({event.code(), " is already the code of an observer"}),
+                "Choose another code.");
   auto before = context.transaction.find<v1::ParticipantRecord>(event.code());
   const bool has_root_key = before && !before->unconnected();
   TRY(check_root_key(context, event, has_root_key));

@@ -26,8 +26,8 @@ Result<void> register_applicant(Context& context, const v1::RollApply& event) {
   if (known || context.transaction.contains(key_of<v1::ParticipantRecord>(event.code())))
     return fail(Reason::KEY_EXISTS, "root_key",
                 concat({"either this key is already registered, or ", event.code(),
-                        " is a former participant with another root key. A new applicant needs a new key, and a former "
-                        "participant must use its existing root key."}));
+                        " is a former participant with another root key"}),
+                "A new applicant needs a new key, and a former participant must use its existing root key.");
   end_application_key(context, event.code(), event.root_key());
   if (event.proof().empty() && context.has(RulesFeature::kEveryKeyProvesPossession)) return {};
   register_key(context, event.root_key(), v1::KEY_KIND_ROOT, event.code(), "");
@@ -65,8 +65,8 @@ Result<void> apply(Context& context, const v1::RollApply& event) {
   // The applicant's key would otherwise sign in the observer's name.
   if (context.has(RulesFeature::kMotionsCannotBePreempted) &&
       context.transaction.contains(key_of<v1::ObserverRecord>(event.code())))
-    return fail(Reason::PARTICIPANT_EXISTS, "code",
-                concat({event.code(), " is already the code of an observer. Choose another code."}));
+    return fail(Reason::PARTICIPANT_EXISTS, "code", concat({event.code(), " is already the code of an observer"}),
+                "Choose another code.");
   if (!event.root_key().empty()) TRY(register_applicant(context, event));
   v1::ApplicationRecord record;
   record.set_code(event.code());
@@ -84,8 +84,8 @@ Result<void> apply(Context& context, const v1::RollAssess& event) {
   TRY(require_group_chair(context, kParticipationCommittee));
   auto record = context.transaction.find<v1::ApplicationRecord>(event.code());
   if (!record || record->admitted_ms() != 0)
-    return fail(Reason::NOT_FOUND, "code",
-                concat({event.code(), " has no pending application for membership. Check the applicant's code."}));
+    return fail(Reason::NOT_FOUND, "code", concat({event.code(), " has no pending application for membership"}),
+                "Check the applicant's code.");
   record->set_recommendation(event.recommendation());
   if (context.has(RulesFeature::kPerPartyEntryLimit))
     drop_oldest_entries(*record->mutable_assessments(), &v1::Assessment::by, context.signer.party());

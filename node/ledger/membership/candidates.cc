@@ -30,15 +30,15 @@ Result<void> add_candidate(Context& context, v1::ValidatorEntry entry) {
       entry.set_node_address(validator->node_address());
   if (entry.node_address().empty())
     return fail(Reason::MISSING_FIELD, "node_address",
-                "a participant's first node needs the address at which its peers can connect, as HOST:PORT. Give the "
-                "address that the other participants' nodes will use to reach this node.");
+                "a participant's first node needs the address at which its peers can connect, as HOST:PORT",
+                "Give the address that the other participants' nodes will use to reach this node.");
   revoke_candidate(context, entry.participant());
   v1::CandidatesRecord candidates = load_candidates(context);
   if (candidates.nodes_size() >= kValidatorsMax)
-    return fail(
-        Reason::TOO_MANY_VALIDATORS, "",
-        concat({"there are already ", std::to_string(kValidatorsMax),
-                " nodes waiting to become validators, which is the maximum. Try again when fewer are waiting."}));
+    return fail(Reason::TOO_MANY_VALIDATORS, "",
+                concat({"there are already ", std::to_string(kValidatorsMax),
+                        " nodes waiting to become validators, which is the maximum"}),
+                "Try again when fewer are waiting.");
   v1::KeyRecord key;
   key.set_public_key(entry.node_key());
   key.set_kind(v1::KEY_KIND_NODE);
@@ -86,10 +86,10 @@ Result<void> apply(Context& context, const v1::NodeReady& event) {
   const std::string& key = context.signer.public_key();
   if (!candidate || candidate->node_key() != key || event.public_key() != key)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",
-                concat({"this event must be signed by the key of a node that is waiting to become a validator. The "
-                        "participant that runs the node must register it first (event node.register), and then sign "
-                        "with that node's key instead of ",
-                        describe_signer(context.signer)}));
+                "this event must be signed by the key of a node that is waiting to become a validator",
+                concat({"The participant that runs the node must register it first (event node.register), and then "
+                        "sign with that node's key instead of ",
+                        describe_signer(context.signer), "."}));
   return put_validator(context, *candidate);
 }
 

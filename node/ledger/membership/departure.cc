@@ -26,10 +26,9 @@ Result<void> schedule_withdrawal(Context& context, const std::string& cause, Tim
   const std::string& code = context.signer.party();
   v1::ParticipantRecord record = context.transaction.find<v1::ParticipantRecord>(code).value();
   if (record.withdrawn_ms() != 0)
-    return fail(
-        Reason::EXISTS_ALREADY, "",
-        concat({code, " already withdraws at ", format_time(TimeMs{record.withdrawn_ms()}),
-                ". No action is needed. To cancel the withdrawal, replace the root key with the recovery key."}));
+    return fail(Reason::EXISTS_ALREADY, "",
+                concat({code, " already withdraws at ", format_time(TimeMs{record.withdrawn_ms()})}),
+                "No action is needed. To cancel the withdrawal, replace the root key with the recovery key.");
   record.set_previous_decision(record.decision());
   record.set_decision(cause);
   record.set_withdrawn_ms(at.value);

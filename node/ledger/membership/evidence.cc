@@ -33,12 +33,11 @@ Result<void> check_reporter(const Context& context) {
 Result<void> check_accused(const Context& context, const v1::EvidencePair& pair) {
   const auto accused = context.transaction.load<v1::KeyRecord>(signing_key_key(pair.node_key()));
   if (!accused || accused->kind() != v1::KEY_KIND_NODE)
-    return fail(Reason::UNKNOWN_KEY, "pair.node_key",
-                "this key was never a node key on this network. Check that the evidence comes from this network.");
+    return fail(Reason::UNKNOWN_KEY, "pair.node_key", "this key was never a node key on this network",
+                "Check that the evidence comes from this network.");
   if (accused->party() != pair.participant())
-    return fail(
-        Reason::WRONG_PARTY, "pair.participant",
-        concat({"the accused node key belongs to ", accused->party(), ". Name that participant in the evidence."}));
+    return fail(Reason::WRONG_PARTY, "pair.participant", concat({"the accused node key belongs to ", accused->party()}),
+                "Name that participant in the evidence.");
   return {};
 }
 

@@ -12,6 +12,7 @@
 #include "node/ledger/membership/candidates.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/stored_sentences.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
@@ -66,9 +67,8 @@ Result<void> store_with_recovery_key(Context& context, const v1::KeyRecord& key,
   const auto owner =
       find_key_recovered_by(context.transaction, key.party(), digest, context.now, context.rules_version);
   if (owner && (owner->next_digest() == digest || owner->later_digest() == digest))
-    return fail(Reason::EXISTS_ALREADY, "next_digest",
-                "this recovery key is already in use. Create a new recovery key, and give its digest (the SHA-256 hash "
-                "of its public key).");
+    return fail(Reason::EXISTS_ALREADY, "next_digest", "this recovery key is already in use",
+                "Create a new recovery key, and give its digest (the SHA-256 hash of its public key).");
   store_key(context, key);
   v1::SealedKeyRecord recovery;
   recovery.set_public_key(key.public_key());
@@ -112,7 +112,7 @@ void end_recent_self_suspension(Context& context, const std::string& participant
       measure->from_ms() + key_delay_ms(context) <= context.now.value)
     return;
   measure->set_to_ms(context.now.value);
-  measure->set_decision("the root key was replaced");
+  measure->set_decision(stored_sentences::root_key_replaced());
   context.transaction.store(key_of<v1::MeasureRecord>(measure->id()), *measure);
   auto index = context.transaction.find<v1::MeasureIndex>(participant);
   KIMBERLITE_ASSERT(index, "an active measure is in its target's index");
@@ -151,8 +151,8 @@ Result<void> require_key_not_being_replaced(const Context& context) {
   if (!context.has(RulesFeature::kRecoveryUndoesRecentActs) || context.signer.successor().empty()) return {};
   return fail(Reason::SIGNER_NOT_AUTHORISED, "",
               concat({"a motion has assigned ", context.signer.party(),
-                      " a new key, so the old key can no longer sign this event. Sign with the new key from ",
-                      format_time(TimeMs{context.signer.to_ms()}),
+                      " a new key, so the old key can no longer sign this event"}),
+              concat({"Sign with the new key from ", format_time(TimeMs{context.signer.to_ms()}),
                       ", or first refuse the new key with your recovery key (event key.revoke)."}));
 }
 
@@ -182,9 +182,9 @@ Result<void> apply(Context& context, const v1::KeySeal& event) {
   // The Chair registers an applicant's key. With a recovery key, it could keep a root key past the admission.
   if (context.has(RulesFeature::kRecoveryKeysPerParty) && is_root_key(context.signer) &&
       !context.transaction.contains(key_of<v1::ParticipantRecord>(context.signer.party())))
-    return fail(Reason::NOT_A_PARTICIPANT, "",
-                "an applicant cannot set a recovery key. Name the recovery key in your offer for admission. To replace "
-                "the key that you applied with, ask the Chair to record the application again.");
+    return fail(Reason::NOT_A_PARTICIPANT, "", "an applicant cannot set a recovery key",
+                "Name the recovery key in your offer for admission. To replace the key that you applied with, ask the "
+                "Chair to record the application again.");
   if (context.has(RulesFeature::kEveryRecoveryKeyIsDelayed) ||
       (context.has(RulesFeature::kDelayedRecoveryKeyChange) && !context.signer.next_digest().empty()))
     return schedule_recovery_key_change(context, context.signer, event.next_digest());
@@ -211,14 +211,13 @@ Result<void> apply(Context& context, const v1::KeyAssign& event) {
   auto old = context.transaction.load<v1::KeyRecord>(signing_key_key(event.replaces()));
   if (!old || !is_top_level_key(*old) || old->party() != event.party() || old->revoked_ms() != 0)
     return fail(Reason::UNKNOWN_KEY, "replaces",
-                concat({"the key to replace is not the current root key or observer key of ", event.party(),
-                        ". Give the public key that was lost."}));
+                concat({"the key to replace is not the current root key or observer key of ", event.party()}),
+                "Give the public key that was lost.");
   if (context.transaction.contains(signing_key_key(event.public_key())))
     return fail(Reason::KEY_EXISTS, "public_key", "this key is already registered");
   if (!old->successor().empty())
-    return fail(
-        Reason::WRONG_STATE, "replaces",
-        "a replacement for this key is already scheduled. Wait until it takes effect, or until it is cancelled.");
+    return fail(Reason::WRONG_STATE, "replaces", "a replacement for this key is already scheduled",
+                "Wait until it takes effect, or until it is cancelled.");
   TRY(use_adopted_motion(context, event));
 
   const std::int64_t begin_ms = context.now.value + key_delay_ms(context);

@@ -22,20 +22,19 @@ Result<void> check_kind_and_roles(const Context& context, const v1::KeyRegister&
   const bool is_delegate = event.kind() == v1::KEY_KIND_DELEGATE && context.has(RulesFeature::kDelegateKeys);
   if (event.kind() == v1::KEY_KIND_BODY) {
     if (any_role) return {};
-    return fail(Reason::FIELD_OUT_OF_RANGE, "exporting",
-                "an office key needs a role. Set exporting, importing or both.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "exporting", "an office key needs a role",
+                "Set exporting, importing or both.");
   }
   if (event.kind() != v1::KEY_KIND_TRADER && event.kind() != v1::KEY_KIND_ADMINISTRATOR && !is_delegate)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "kind",
-                "this kind of key cannot be registered with this event. Set the kind to body (an office), trader or, "
-                "from rules version 3, delegate.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "kind", "this kind of key cannot be registered with this event",
+                "Set the kind to body (an office), trader or, from rules version 3, delegate.");
   if (any_role)
     return fail(Reason::FIELD_OUT_OF_RANGE, event.exporting() ? "exporting" : "importing",
-                "only an office key can have the role exporting or importing. Remove the role, or set the kind to body "
-                "(an office).");
+                "only an office key can have the role exporting or importing",
+                "Remove the role, or set the kind to body (an office).");
   if (is_delegate && event.to_ms() == 0)
-    return fail(Reason::MISSING_FIELD, "to_ms",
-                "a delegate's key needs an end date. Give the date on which the delegate's authority ends.");
+    return fail(Reason::MISSING_FIELD, "to_ms", "a delegate's key needs an end date",
+                "Give the date on which the delegate's authority ends.");
   return {};
 }
 
@@ -47,8 +46,8 @@ Result<void> check_registrant(const Context& context, const v1::KeyRegister& eve
     return represents_root ? require_key_not_being_replaced(context) : Result<void>();
   }
   if (event.kind() == v1::KEY_KIND_TRADER) return {};
-  return fail(Reason::SIGNER_NOT_AUTHORISED, "kind",
-              "an office can register only the keys of traders. Sign with the participant's root key.");
+  return fail(Reason::SIGNER_NOT_AUTHORISED, "kind", "an office can register only the keys of traders",
+              "Sign with the participant's root key.");
 }
 
 /// Returns true if an office registers a key for a trader that already exists. One officer could otherwise give the
@@ -79,12 +78,13 @@ bool may_replace_registration(const Context& context, const v1::KeyRecord& known
 Result<void> check_trader_key_approval(const Context& context, const v1::KeyRecord& pending) {
   if (pending.registered_by() == context.signer.public_key())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "public_key",
-                "the key that registered a trader's key cannot also approve it. Ask another office, or sign with the "
-                "participant's root key.");
+                "the key that registered a trader's key cannot also approve it",
+                "Ask another office, or sign with the participant's root key.");
   if (context.transaction.load<v1::KeyRecord>(signing_key_key(pending.registered_by())).value().revoked_ms() != 0)
-    return fail(Reason::KEY_REVOKED, "public_key",
-                "the office key that registered this trader's key has been revoked, so the registration may be a "
-                "thief's. Have the trader create a new key, and register that.");
+    return fail(
+        Reason::KEY_REVOKED, "public_key",
+        "the office key that registered this trader's key has been revoked, so the registration may be a thief's",
+        "Have the trader create a new key, and register that.");
   return {};
 }
 
@@ -127,12 +127,12 @@ Result<void> apply(Context& context, const v1::KeyApprove& event) {
   std::string key = signing_key_key(event.public_key());
   auto record = context.transaction.load<v1::KeyRecord>(key);
   if (!record || record->party() != context.signer.party())
-    return fail(Reason::UNKNOWN_KEY, "public_key",
-                concat({context.signer.party(), " has not registered this key. Check the public key."}));
+    return fail(Reason::UNKNOWN_KEY, "public_key", concat({context.signer.party(), " has not registered this key"}),
+                "Check the public key.");
   if (!record->awaits_approval() || record->revoked_ms() != 0)
-    return fail(
-        Reason::WRONG_STATE, "public_key",
-        "this key is not waiting for approval: it is already in use, or has been revoked. Check the public key.");
+    return fail(Reason::WRONG_STATE, "public_key",
+                "this key is not waiting for approval: it is already in use, or has been revoked",
+                "Check the public key.");
   TRY(require_administered_kind(context, record->kind(), "public_key"));
   const bool is_traders = record->kind() == v1::KEY_KIND_TRADER;
   TRY(is_traders ? check_trader_key_approval(context, *record) : check_office_key_approval(context, *record));

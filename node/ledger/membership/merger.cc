@@ -12,6 +12,7 @@
 #include "node/ledger/membership/participant_events.h"
 #include "node/ledger/membership/registry_updates.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/stored_sentences.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -19,13 +20,13 @@ namespace {
 Result<void> check_merger(const Context& context, const v1::ParticipantMerge& event) {
   for (const auto& [field, code] : {std::pair("code", &event.code()), std::pair("into", &event.into())})
     if (!is_member(context, *code))
-      return fail(Reason::NOT_A_PARTICIPANT, field,
-                  concat({*code, " is not currently a participant. Name a current participant."}));
+      return fail(Reason::NOT_A_PARTICIPANT, field, concat({*code, " is not currently a participant"}),
+                  "Name a current participant.");
   TRY(require_connected(context, event.code(), "code"));
   TRY(require_connected(context, event.into(), "into"));
   if (event.code() == event.into())
-    return fail(Reason::FIELD_OUT_OF_RANGE, "into",
-                concat({event.code(), " cannot merge into itself. Name another participant."}));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "into", concat({event.code(), " cannot merge into itself"}),
+                "Name another participant.");
   if (signed_by_root_of(context, event.code()) || signed_by_root_of(context, event.into()) || signed_by_chair(context))
     return {};
   return fail(
@@ -34,7 +35,7 @@ Result<void> check_merger(const Context& context, const v1::ParticipantMerge& ev
 }
 
 Result<void> merge(Context& context, const v1::ParticipantMerge& event) {
-  const std::string decision = concat({"part of ", event.into()});
+  const std::string decision = stored_sentences::merged_into(event.into());
   TRY(end_membership(context, event.code(), v1::ROLL_EXIT_MERGER, decision));
   auto ended = context.transaction.find<v1::ParticipantRecord>(event.code());
   auto surviving = context.transaction.find<v1::ParticipantRecord>(event.into());
@@ -61,15 +62,14 @@ Result<void> apply(Context& context, const v1::ParticipantMerge& event) {
   // A completed record is from an earlier membership of this participant, so start a new one.
   if (!record || record->done_ms() != 0) record = v1::MergerRecord();
   if (!record->into().empty() && record->into() != event.into())
-    return fail(
-        Reason::WRONG_STATE, "into",
-        concat({"a merger of ", event.code(), " into ", record->into(),
-                " is already proposed. The network's current rules do not allow a second merger proposal for the same ",
-                "participant. Agree to the proposed merger, or wait until the network has upgraded its rules."}));
+    return fail(Reason::WRONG_STATE, "into",
+                concat({"a merger of ", event.code(), " into ", record->into(), " is already proposed"}),
+                "The network's current rules do not allow a second merger proposal for the same participant. Agree to "
+                "the proposed merger, or wait until the network has upgraded its rules.");
   const std::string& signer = context.signer.party();
   if (std::ranges::find(record->agreed(), signer) != record->agreed().end())
-    return fail(Reason::EXISTS_ALREADY, "",
-                concat({signer, " has already agreed to this merger. No action is needed."}));
+    return fail(Reason::EXISTS_ALREADY, "", concat({signer, " has already agreed to this merger"}),
+                "No action is needed.");
   record->set_code(event.code());
   record->set_into(event.into());
   record->add_agreed(signer);

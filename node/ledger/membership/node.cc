@@ -43,7 +43,8 @@ Result<void> apply(Context& context, const v1::NodeRetire& /*event*/) {
       context.has(RulesFeature::kCandidateNodes) && drop_candidate(context, participant).has_value();
   if (!has_validator(context, participant)) {
     if (had_candidate) return {};
-    return fail(Reason::NO_VOTING_NODE, "", concat({participant, " has no validator to retire. No action is needed."}));
+    return fail(Reason::NO_VOTING_NODE, "", concat({participant, " has no validator to retire"}),
+                "No action is needed.");
   }
   TRY(record_node_change(context, participant));
   return remove_validator(context, participant);
@@ -60,9 +61,9 @@ Result<void> apply(Context& context, const v1::NodeSetAddress& event) {
   }
   if (has_candidate) return {};
   if (validator)
-    return fail(Reason::EXISTS_ALREADY, "node_address", "the node already has this address. No action is needed.");
-  return fail(Reason::NO_VOTING_NODE, "",
-              concat({participant, " has no node. Register one with its address (event node.register)."}));
+    return fail(Reason::EXISTS_ALREADY, "node_address", "the node already has this address", "No action is needed.");
+  return fail(Reason::NO_VOTING_NODE, "", concat({participant, " has no node"}),
+              "Register one with its address (event node.register).");
 }
 
 }  // namespace kimberlite::ledger

@@ -16,17 +16,16 @@ Result<void> apply(Context& context, const v1::ObserverAdmit& event) {
   TRY(require_chair(context));
   const auto before = context.transaction.find<v1::ObserverRecord>(event.code());
   if ((before && before->left_ms() == 0) || context.transaction.contains(key_of<v1::ParticipantRecord>(event.code())))
-    return fail(
-        Reason::PARTICIPANT_EXISTS, "code",
-        concat({event.code(),
-                " is already the code of a participant or an observer. For a new observer, choose another code."}));
+    return fail(Reason::PARTICIPANT_EXISTS, "code",
+                concat({event.code(), " is already the code of a participant or an observer"}),
+                "For a new observer, choose another code.");
   if (context.transaction.contains(signing_key_key(event.public_key())))
     return fail(Reason::KEY_EXISTS, "public_key", "this key is already registered");
   if (context.has(RulesFeature::kFixedObserverKinds) &&
       std::ranges::find(kKindsOfObservers, event.kind()) == kKindsOfObservers.end())
     return fail(Reason::FIELD_OUT_OF_RANGE, "kind",
-                concat({"the kind of observer must be ", kIndustry, ", ", kCivilSociety,
-                        " or other. Choose one of these three kinds."}));
+                concat({"the kind of observer must be ", kIndustry, ", ", kCivilSociety, " or other"}),
+                "Choose one of these three kinds.");
   TRY(use_adopted_motion(context, event));
 
   v1::ObserverRecord record;

@@ -28,8 +28,8 @@ Result<void> apply(Context& context, const v1::ParticipantReceipts& event) {
 Result<void> apply(Context& context, const v1::RecognitionDeclare& event) {
   TRY(require_participant(context));
   if (!context.transaction.find<v1::ParticipantRecord>(event.participant()))
-    return fail(Reason::NOT_FOUND, "participant",
-                concat({event.participant(), " has never been a participant. Check the participant's code."}));
+    return fail(Reason::NOT_FOUND, "participant", concat({event.participant(), " has never been a participant"}),
+                "Check the participant's code.");
   const std::string& importer = context.signer.party();
   v1::RecognitionRecord record;
   record.set_importer(importer);

@@ -44,11 +44,9 @@ Result<void> claim_territory(Context& context, const std::string& territory, con
   const std::string holder = territory_holder(context, territory);
   if (holder == participant) return {};
   if (holder != parent && is_member(context, holder))
-    return fail(
-        Reason::EXISTS_ALREADY, "territories",
-        concat({territory, " is a territory of ", holder,
-                ". If the new participant is separating from that participant, name that participant in splits_from. "
-                "Otherwise, do not use this territory's code for the new participant or its territories."}));
+    return fail(Reason::EXISTS_ALREADY, "territories", concat({territory, " is a territory of ", holder}),
+                "If the new participant is separating from that participant, name that participant in splits_from. "
+                "Otherwise, do not use this territory's code for the new participant or its territories.");
   assign_territory(context, territory, participant);
   return {};
 }

@@ -39,9 +39,9 @@ Result<v1::KeyRecord> key_in_force(const Transaction& transaction, const PublicK
         concat({"the key of ", record->party(), " was revoked at ", format_time(TimeMs{record->revoked_ms()})}));
   if (record->awaits_approval())
     return fail(Reason::KEY_NOT_YET_VALID, "public_key",
-                concat({"this key of ", record->holder(), " still needs a second approval. Ask another ",
-                        record->kind() == v1::KEY_KIND_BODY ? "administrator" : "office", " of ", record->party(),
-                        " to approve it (event key.approve)."}));
+                concat({"this key of ", record->holder(), " still needs a second approval"}),
+                concat({"Ask another ", record->kind() == v1::KEY_KIND_BODY ? "administrator" : "office", " of ",
+                        record->party(), " to approve it (event key.approve)."}));
   if (now.value < record->from_ms())
     return fail(Reason::KEY_NOT_YET_VALID, "public_key",
                 concat({"the key is valid from ", format_time(TimeMs{record->from_ms()}), ", but the ledger's time is ",
@@ -51,10 +51,9 @@ Result<v1::KeyRecord> key_in_force(const Transaction& transaction, const PublicK
                 concat({"the key expired at ", format_time(TimeMs{record->to_ms()}), ", and the ledger's time is ",
                         format_time(now)}));
   if (record->party() != party)
-    return fail(
-        Reason::WRONG_PARTY, "participant",
-        concat({"the key belongs to ", record->party(), ", but was used to sign as ", party,
-                ". Sign with a key that belongs to the party that you act for, or correct the participant's code."}));
+    return fail(Reason::WRONG_PARTY, "participant",
+                concat({"the key belongs to ", record->party(), ", but was used to sign as ", party}),
+                "Sign with a key that belongs to the party that you act for, or correct the participant's code.");
   return *std::move(record);
 }
 

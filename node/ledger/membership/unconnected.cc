@@ -28,8 +28,8 @@ const std::string& listed_prefix(const v1::UnconnectedParticipant& listed) {
 Result<void> check_listed(const Context& context, const v1::UnconnectedParticipant& listed) {
   const std::string& code = listed.code();
   if (context.transaction.contains(key_of<v1::ObserverRecord>(code)))
-    return fail(Reason::PARTICIPANT_EXISTS, "code",
-                concat({code, " is already the code of an observer. Choose another code."}));
+    return fail(Reason::PARTICIPANT_EXISTS, "code", concat({code, " is already the code of an observer"}),
+                "Choose another code.");
   if (listed.digits() != 0 && (listed.digits() < kNumberDigits || listed.digits() > kNumberDigitsMax))
     return fail(Reason::FIELD_OUT_OF_RANGE, "digits", "certificate numbers must have 7 or 8 digits");
   if (listed.admitted_day() < 0 || listed.admitted_day() > day_of(context.now))
@@ -47,8 +47,8 @@ Result<void> list_participant(Context& context, const v1::UnconnectedParticipant
   if (before && !before->unconnected()) {
     // One participant that has connected since the motion was opened must not block the listing of the others.
     if (context.carries_out_protected_motion()) return {};
-    return fail(Reason::ALREADY_CONNECTED, "code",
-                concat({code, " already has a key on this ledger. Remove it from the list."}));
+    return fail(Reason::ALREADY_CONNECTED, "code", concat({code, " already has a key on this ledger"}),
+                "Remove it from the list.");
   }
   TRY(check_listed(context, listed));
   TRY(claim_territory(context, code, code));
@@ -93,8 +93,8 @@ Result<void> apply(Context& context, const v1::ParticipantAddUnconnected& event)
   for (const v1::HeldTerritory& held : event.territories()) {
     if (std::ranges::count(event.participants(), held.participant(), &v1::UnconnectedParticipant::code) == 0)
       return fail(Reason::NOT_FOUND, "territories",
-                  concat({held.participant(), " is not among the participants of this event. Add it, or remove ",
-                          held.territory(), " from the territories."}));
+                  concat({held.participant(), " is not among the participants of this event"}),
+                  concat({"Add it, or remove ", held.territory(), " from the territories."}));
     TRY(claim_territory(context, held.territory(), held.participant()));
   }
   return {};

@@ -44,9 +44,8 @@ Result<v1::ValidatorsRecord> begin_change(const Context& context) {
   KIMBERLITE_ASSERT(set.epoch() == context.epoch.value + 1,
                     "the validator set that is being changed belongs to the next epoch");
   if (set.changes_left() == 0)
-    return fail(Reason::TOO_MANY_CHANGES, "",
-                "too many validator changes are already waiting to take effect. Try again when those changes have "
-                "taken effect.");
+    return fail(Reason::TOO_MANY_CHANGES, "", "too many validator changes are already waiting to take effect",
+                "Try again when those changes have taken effect.");
   set.set_changes_left(set.changes_left() - 1);
   return set;
 }
@@ -92,8 +91,8 @@ Result<void> put_validator(Context& context, const v1::ValidatorEntry& entry) {
   if (added.node_address().empty() && replaces) added.set_node_address(before->node_address());
   if (added.node_address().empty())
     return fail(Reason::MISSING_FIELD, "node_address",
-                "a participant's first node needs the address at which its peers can connect, as HOST:PORT. Give the "
-                "address that the other participants' nodes will use to reach this node.");
+                "a participant's first node needs the address at which its peers can connect, as HOST:PORT",
+                "Give the address that the other participants' nodes will use to reach this node.");
   if (replaces) {
     revoke_key(context, before->node_key());
     *before = added;
@@ -131,8 +130,8 @@ Result<void> record_node_change(Context& context, const std::string& participant
     return fail(
         Reason::TOO_MANY_CHANGES, "",
         concat({participant, " changed its node ", allows_early ? "several times " : "",
-                "recently, and must wait (network parameter node_change_rest_hours). Try again after ",
-                format_time(earliest),
+                "recently, and must wait (network parameter node_change_rest_hours)"}),
+        concat({"Try again after ", format_time(earliest),
                 ". If the node is lost, your offices can use another participant's node until then. A disaster ",
                 "recovery, for a network without a quorum, need not wait."}));
   v1::NodeChangeRecord record;

@@ -94,9 +94,9 @@ Result<void> charge_quota(Context& context, std::size_t envelope_bytes) {
     return fail(Reason::BALANCE_SPENT, "participant",
                 concat({"this submission has ", std::to_string(bytes), " bytes, but the write quota of ", party,
                         " (the amount of data that it may add to the ledger) has only ", std::to_string(left),
-                        " bytes left and grows by ", std::to_string(daily),
-                        " bytes a day. Send fewer events at a time, wait until the quota has grown, or open a motion ",
-                        "to raise the network parameter daily_kilobytes."}));
+                        " bytes left and grows by ", std::to_string(daily), " bytes a day"}),
+                "Send fewer events at a time, wait until the quota has grown, or open a motion to raise the network "
+                "parameter daily_kilobytes.");
   }
   context.transaction.store(key_of<v1::BalanceRecord>(party), record);
   return {};

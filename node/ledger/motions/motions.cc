@@ -107,19 +107,19 @@ Result<void> check_duration(const Context& context, const v1::MotionOpen& event)
   const std::int64_t days = parameters.has_objection_days() ? parameters.objection_days() : kObjectionDaysDefault;
   const std::int64_t open_ms = event.closes_ms() - context.now.value;
   if (open_ms < days * kDayMs)
-    return fail(
-        Reason::PERIOD_TOO_SHORT, "closes_ms",
-        concat({"a motion must stay open for at least ", std::to_string(days), " days from the ledger's time, ",
-                format_time(context.now),
+    return fail(Reason::PERIOD_TOO_SHORT, "closes_ms",
+                concat({"a motion must stay open for at least ", std::to_string(days), " days from the ledger's time, ",
+                        format_time(context.now)}),
                 event.meeting().empty()
                     ? ""
-                    : ". A meeting cannot shorten that time for this decision, because absent participants "
-                      "must be able to object. Open the motion without a meeting, or long enough before one."}));
+                    : "A meeting cannot shorten that time for this decision, because absent participants "
+                      "must be able to object. Open the motion without a meeting, or long enough before one.");
   const std::int64_t days_max = std::max(kMotionOpenDaysMax, days + 1);
   if (!context.has(RulesFeature::kMotionDurationLimit) || open_ms <= days_max * kDayMs) return {};
-  return fail(Reason::BAD_DATES, "closes_ms",
-              concat({"a motion can stay open for at most ", std::to_string(days_max), " days. Set its deadline to ",
-                      format_time(TimeMs{context.now.value + days_max * kDayMs}), " or earlier."}));
+  return fail(
+      Reason::BAD_DATES, "closes_ms",
+      concat({"a motion can stay open for at most ", std::to_string(days_max), " days"}),
+      concat({"Set its deadline to ", format_time(TimeMs{context.now.value + days_max * kDayMs}), " or earlier."}));
 }
 
 /// Checks the motion's deadline, and stores the deciding meeting (if any) and the number of supporters needed.
@@ -144,24 +144,21 @@ Result<void> set_subject(Context& context, const v1::MotionOpen& event, v1::Moti
   motion.set_subject(event.subject());
   if (event.event().empty()) {
     if (event.subject().empty())
-      return fail(Reason::MISSING_FIELD, "subject",
-                  "a motion needs a subject or an event to authorize. Give a subject, or run the command for the "
-                  "action that you want to propose and add `--propose`.");
+      return fail(Reason::MISSING_FIELD, "subject", "a motion needs a subject or an event to authorize",
+                  "Give a subject, or run the command for the action that you want to propose and add `--propose`.");
     if (!context.has(RulesFeature::kMotionCarriesEvent)) return {};
     motion.set_in_words(true);
     // Reject free text such as "expel:VE", which looks like a binding decision but would authorize nothing.
     if (event.subject().find(':') == std::string::npos || event.subject().find(' ') != std::string::npos) return {};
     return fail(Reason::FIELD_OUT_OF_RANGE, "subject",
                 concat({"a motion with only the subject ", event.subject(),
-                        " would authorize nothing, because the motion does not contain the action to carry out. Run "
-                        "the command for the action that you want to propose, and add "
-                        "`--propose`."}));
+                        " would authorize nothing, because the motion does not contain the action to carry out"}),
+                "Run the command for the action that you want to propose, and add `--propose`.");
   }
   TRY_ASSIGN(const std::string subject, put_proposal(context, event));
   if (!event.subject().empty() && event.subject() != subject)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "subject",
-                concat({"the subject does not match the event in the motion. Leave the subject empty, or set it to ",
-                        subject, "."}));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "subject", "the subject does not match the event in the motion",
+                concat({"Leave the subject empty, or set it to ", subject, "."}));
   motion.set_subject(subject);
   return {};
 }
@@ -196,19 +193,19 @@ std::optional<TimeMs> valid_until_if_adopted(const Context& context, const v1::M
 }
 
 Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion) {
-  const auto refuse = [&](std::string_view why) {
-    return fail(Reason::NO_ADOPTED_MOTION, "motion", concat({"the motion ", motion.id(), why}));
+  const auto refuse = [&](std::string_view why, const Remedy& remedy = {}) {
+    return fail(Reason::NO_ADOPTED_MOTION, "motion", concat({"the motion ", motion.id(), why}), remedy);
   };
   if (motion.state() != v1::MOTION_STATE_ADOPTED)
-    return refuse(
-        " has not been adopted. If it is still open, close it after its deadline with `kimberlite motion close`, and "
-        "try again. Otherwise, open a new motion.");
+    return refuse(" has not been adopted",
+                  "If it is still open, close it after its deadline with `kimberlite motion close`, and try again. "
+                  "Otherwise, open a new motion.");
   if (!motion.used_for().empty())
-    return refuse(concat({" has already been used for ", motion.used_for(), ". Open a new motion."}));
+    return refuse(concat({" has already been used for ", motion.used_for()}), "Open a new motion.");
   if (const TimeMs end = motion_valid_until(motion); context.has(RulesFeature::kMotionsLapse) && context.now >= end)
     return fail(Reason::TOO_LATE, "motion",
-                concat({"the motion ", motion.id(), " could be carried out only until ", format_time(end),
-                        ". Open a new motion."}));
+                concat({"the motion ", motion.id(), " could be carried out only until ", format_time(end)}),
+                "Open a new motion.");
   motion.set_used_for(std::string(context.event_name));
   store_motion(context, motion);
   return {};
@@ -219,22 +216,23 @@ Result<void> use_adopted_motion(Context& context, const google::protobuf::Messag
   const EventContent content{.kind = event_kind_of(*event.GetDescriptor()), .message = &event, .unpacked = nullptr};
   const std::string id = authorizing_motion(content);
   const std::string subject = motion_subject(content);
-  const auto refuse = [&](std::string_view why) {
+  const auto refuse = [&](std::string_view why, const Remedy& remedy = {}) {
     return fail(Reason::NO_ADOPTED_MOTION, "motion",
-                concat({"this event requires an adopted motion with the subject ", subject, why}));
+                concat({"this event requires an adopted motion with the subject ", subject, why}), remedy);
   };
   if (id.empty())
-    return refuse(
-        concat({", but names no motion",
-                context.has(RulesFeature::kMotionsLapse) ? ". To open one, run the command with `--propose`." : ""}));
+    return refuse(", but names no motion",
+                  context.has(RulesFeature::kMotionsLapse) ? "To open one, run the command with `--propose`." : "");
   auto motion = context.transaction.find<v1::MotionRecord>(id);
   if (!motion || motion->subject() != subject || motion->in_words())
     return refuse(concat({", but ", id, " is not such a motion"}));
   if (context.has(RulesFeature::kMotionsLapse))
-    return fail(Reason::NO_ADOPTED_MOTION, "motion",
-                concat({"the motion ", id,
-                        " does not contain the event that it would authorize, so it lapsed when the network upgraded "
-                        "its rules. Open a new motion: run this command with `--propose`."}));
+    return fail(
+        Reason::NO_ADOPTED_MOTION, "motion",
+        concat(
+            {"the motion ", id,
+             " does not contain the event that it would authorize, so it lapsed when the network upgraded its rules"}),
+        "Open a new motion: run this command with `--propose`.");
   return mark_motion_used(context, *motion);
 }
 
@@ -267,13 +265,12 @@ Result<void> apply(Context& context, const v1::MotionObject& event) {
   const bool self_objection = parameters.has_self_objection() ? parameters.self_objection() : kSelfObjectionDefault;
   if (concerned && !self_objection)
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
-                "this network does not let a participant object to a motion about itself (parameter self_objection). "
+                "this network does not let a participant object to a motion about itself (parameter self_objection)",
                 "Only other participants can object.");
   if (context.has(RulesFeature::kNoObjectionInOwnCase) && has_conflict_of_interest(context, motion))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
-                concat({party,
-                        " cannot object to a motion that replaces its key or chooses its successor as Chair. Only "
-                        "other participants can object."}));
+                concat({party, " cannot object to a motion that replaces its key or chooses its successor as Chair"}),
+                "Only other participants can object.");
 
   auto& objections = *motion.mutable_objections();
   auto own = std::ranges::find(objections, party, &v1::MotionObjection::participant);
@@ -315,8 +312,8 @@ Result<void> close_motion(Context& context, const v1::MotionClose& event, Closer
   TRY(check_closer(context, withdraws));
   if (!motion) return fail(Reason::UNKNOWN_MOTION, "id", concat({"the motion ", event.id(), " is not on the ledger"}));
   if (motion->state() != v1::MOTION_STATE_OPEN)
-    return fail(Reason::MOTION_CLOSED, "id",
-                concat({"the motion ", event.id(), " is already closed. You do not need to close it again."}));
+    return fail(Reason::MOTION_CLOSED, "id", concat({"the motion ", event.id(), " is already closed"}),
+                "You do not need to close it again.");
   if (!withdraws) {
     if (context.now.value < motion->closes_ms())
       return fail(Reason::MOTION_STILL_OPEN, "id",

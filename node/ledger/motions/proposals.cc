@@ -35,13 +35,12 @@ Result<void> check_content(const Context& context, const v1::MotionOpen& motion,
                         std::to_string(needed)}));
   if (const Result<void> seen = check_fully_visible(*event.message); !seen) return proposal_error(event, seen.error());
   if (event.kind->option->decides().empty())
-    return fail(Reason::FIELD_OUT_OF_RANGE, "event",
-                concat({event.kind->name, " cannot be authorized by a motion. Submit the event directly."}));
+    return fail(Reason::FIELD_OUT_OF_RANGE, "event", concat({event.kind->name, " cannot be authorized by a motion"}),
+                "Submit the event directly.");
   if (authorizing_motion(event) != motion.id())
-    return proposal_error(
-        event,
-        {Reason::FIELD_OUT_OF_RANGE, "motion",
-         concat({"the event must name the motion that contains it. Set its field motion to ", motion.id(), "."})});
+    return proposal_error(event,
+                          {Reason::FIELD_OUT_OF_RANGE, "motion", "the event must name the motion that contains it",
+                           concat({"Set its field motion to ", motion.id(), "."})});
   return {};
 }
 
@@ -95,10 +94,8 @@ Result<std::optional<Decision>> find_decision(Context& context, const EventConte
   if (!proposal) return std::nullopt;
   TRY(require_representative(context));
   if (serialize_canonical(make_event(*event.message)) != proposal->event())
-    return fail(Reason::NO_ADOPTED_MOTION, "motion",
-                concat({"the motion ", id,
-                        " authorizes a different event. Submit exactly the event that the motion contains, or open a "
-                        "new motion."}));
+    return fail(Reason::NO_ADOPTED_MOTION, "motion", concat({"the motion ", id, " authorizes a different event"}),
+                "Submit exactly the event that the motion contains, or open a new motion.");
   auto motion = context.transaction.find<v1::MotionRecord>(id);
   KIMBERLITE_ASSERT(motion, "a proposal is stored with its motion");
   TRY(mark_motion_used(context, *motion));

@@ -56,8 +56,8 @@ Result<void> check_parties_in_id(const Context& context, const EventContent& eve
     if (code == context.signer.party() || !is_known_party(context, code) || code == subject_of_record(context, event))
       continue;
     return fail(Reason::WRONG_PARTY, "id",
-                concat({"an id that contains the code ", code, " is reserved for records of or about ", code,
-                        ". Use another id, such as one that begins with ", context.signer.party(), "-."}));
+                concat({"an id that contains the code ", code, " is reserved for records of or about ", code}),
+                concat({"Use another id, such as one that begins with ", context.signer.party(), "-."}));
   }
   return {};
 }
@@ -71,16 +71,16 @@ Result<void> check_new_id(const Context& context, const EventContent& event) {
   if (!is_contested && !event.kind->option->on().empty()) return {};
   const std::string id = event.message->GetReflection()->GetString(*event.message, field);
   if (is_contested && id.starts_with(kDerivedIdPrefix))
-    return fail(Reason::FIELD_OUT_OF_RANGE, "id",
-                concat({"ids that begin with ", kDerivedIdPrefix,
-                        " are reserved for the records that adopted motions create. Use another id."}));
+    return fail(
+        Reason::FIELD_OUT_OF_RANGE, "id",
+        concat({"ids that begin with ", kDerivedIdPrefix, " are reserved for the records that adopted motions create"}),
+        "Use another id.");
   const std::string owner = id.substr(0, id.find('-'));
   // No other party can use an id that begins with the signer's code, so the rest of such an id is free.
   if (owner == id || owner == context.signer.party()) return {};
   if (is_known_party(context, owner))
-    return fail(Reason::WRONG_PARTY, "id",
-                concat({"ids that begin with ", owner, "- are reserved for ", owner,
-                        ". Use another id, such as one that begins with your own code."}));
+    return fail(Reason::WRONG_PARTY, "id", concat({"ids that begin with ", owner, "- are reserved for ", owner}),
+                "Use another id, such as one that begins with your own code.");
   return is_contested ? check_parties_in_id(context, event, id) : Result<void>();
 }
 

@@ -44,11 +44,11 @@ Result<SizeDistribution> size_distribution_of(const Classes& classes) {
   SizeDistribution distribution;
   for (const v1::ClassCount& one : classes)
     if (!distribution.emplace(one.name(), one.stones()).second)
-      return fail(Reason::BAD_AMOUNT, "classes",
-                  concat({"the size class ", one.name(), " appears twice. List each class once."}));
+      return fail(Reason::BAD_AMOUNT, "classes", concat({"the size class ", one.name(), " appears twice"}),
+                  "List each class once.");
   if (distribution.empty())
-    return fail(Reason::BAD_AMOUNT, "classes",
-                "the size distribution is empty. List each size class with its number of stones.");
+    return fail(Reason::BAD_AMOUNT, "classes", "the size distribution is empty",
+                "List each size class with its number of stones.");
   return distribution;
 }
 
@@ -60,10 +60,8 @@ std::string comparison_id(std::string_view number, std::string_view footprint) {
 
 Result<void> apply(Context& context, const v1::FootprintPublish& event) {
   if (context.transaction.contains(key_of<v1::FootprintRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id",
-                concat({"the footprint ", event.id(),
-                        " is already on the ledger. For a new footprint (a mining area's typical mix of stones), use "
-                        "another id."}));
+    return fail(Reason::EXISTS_ALREADY, "id", concat({"the footprint ", event.id(), " is already on the ledger"}),
+                "For a new footprint (a mining area's typical mix of stones), use another id.");
   if (!signed_by_root_of(context, territory_holder(context, event.territory()))) TRY(require_expert(context));
   TRY(size_distribution_of(event.classes()));
   if (event.sampled_day() > day_of(context.now))
@@ -86,21 +84,18 @@ Result<void> apply(Context& context, const v1::FootprintApprove& event) {
   TRY(require_expert(context));
   auto record = context.transaction.find<v1::FootprintRecord>(event.id());
   if (!record)
-    return fail(
-        Reason::NOT_FOUND, "id",
-        concat(
-            {"the footprint ", event.id(),
-             " is not on the ledger. Give the id of a published footprint (a mining area's typical mix of stones)."}));
+    return fail(Reason::NOT_FOUND, "id", concat({"the footprint ", event.id(), " is not on the ledger"}),
+                "Give the id of a published footprint (a mining area's typical mix of stones).");
   if (record->published_by() == context.signer.party())
     return fail(Reason::NOT_ELIGIBLE, "id",
                 concat({record->published_by(),
-                        " published this footprint (a mining area's typical mix of stones), and so cannot approve it. "
-                        "Another expert must approve it."}));
+                        " published this footprint (a mining area's typical mix of stones), and so cannot approve it"}),
+                "Another expert must approve it.");
   if (!record->approved_by().empty())
-    return fail(Reason::EXISTS_ALREADY, "id",
-                concat({record->approved_by(),
-                        " has already approved this footprint (a mining area's typical mix of stones). No further "
-                        "approval is needed."}));
+    return fail(
+        Reason::EXISTS_ALREADY, "id",
+        concat({record->approved_by(), " has already approved this footprint (a mining area's typical mix of stones)"}),
+        "No further approval is needed.");
   record->set_approved_by(context.signer.party());
   context.transaction.store(key_of<v1::FootprintRecord>(event.id()), *record);
   return {};
@@ -112,34 +107,31 @@ Result<void> apply(Context& context, const v1::FootprintCompare& event) {
     return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(event.number()));
   const auto footprint = context.transaction.find<v1::FootprintRecord>(event.footprint());
   if (!footprint)
-    return fail(
-        Reason::NOT_FOUND, "footprint",
-        concat(
-            {"the footprint ", event.footprint(),
-             " is not on the ledger. Give the id of a published footprint (a mining area's typical mix of stones)."}));
+    return fail(Reason::NOT_FOUND, "footprint", concat({"the footprint ", event.footprint(), " is not on the ledger"}),
+                "Give the id of a published footprint (a mining area's typical mix of stones).");
   if (footprint->approved_by().empty())
-    return fail(
-        Reason::WRONG_STATE, "footprint",
-        concat({"the footprint (the mining area's typical mix of stones) is not approved yet. An expert other than ",
-                footprint->published_by(), " must approve it first (event footprint.approve)."}));
+    return fail(Reason::WRONG_STATE, "footprint",
+                "the footprint (the mining area's typical mix of stones) is not approved yet",
+                concat({"An expert other than ", footprint->published_by(),
+                        " must approve it first (event footprint.approve)."}));
   if (footprint->sieve_set() != event.sieve_set())
     return fail(Reason::FIELD_OUT_OF_RANGE, "sieve_set",
-                concat({"the parcel cannot be compared with the footprint (the mining area's typical mix of stones), "
-                        "because they were measured with different sieve sets. Measure the parcel with the sieve set ",
-                        footprint->sieve_set(), "."}));
+                "the parcel cannot be compared with the footprint (the mining area's typical mix of stones), because "
+                "they were measured with different sieve sets",
+                concat({"Measure the parcel with the sieve set ", footprint->sieve_set(), "."}));
   if (footprint->treatment() != event.treatment())
     return fail(Reason::FIELD_OUT_OF_RANGE, "treatment",
-                concat({"the parcel cannot be compared with the footprint (the mining area's typical mix of stones), "
-                        "because their stones were cleaned differently. The footprint's treatment is ",
-                        footprint->treatment(),
+                "the parcel cannot be compared with the footprint (the mining area's typical mix of stones), because "
+                "their stones were cleaned differently",
+                concat({"The footprint's treatment is ", footprint->treatment(),
                         ". Check the parcel's treatment, or use a footprint with the same treatment as the parcel."}));
   TRY_ASSIGN(const auto parcel, size_distribution_of(event.classes()));
   const std::string key = key_of<v1::ComparisonRecord>(comparison_id(event.number(), event.footprint()));
   if (context.transaction.contains(key))
     return fail(Reason::EXISTS_ALREADY, "number",
                 concat({event.number(), " has already been compared with the footprint ", event.footprint(),
-                        " (a mining area's typical mix of stones). To record another comparison, name another "
-                        "certificate or footprint."}));
+                        " (a mining area's typical mix of stones)"}),
+                "To record another comparison, name another certificate or footprint.");
   const Distance apart = distance(parcel, *size_distribution_of(footprint->classes()));
   v1::ComparisonRecord record;
   record.set_number(event.number());
@@ -162,18 +154,19 @@ Result<void> apply(Context& context, const v1::FootprintConfirm& event) {
   if (!record)
     return fail(Reason::NOT_FOUND, "number",
                 concat({event.number(), " has not been compared with the footprint ", event.footprint(),
-                        " (a mining area's typical mix of stones). Check both values, or have an expert record the "
-                        "comparison first (event footprint.compare)."}));
+                        " (a mining area's typical mix of stones)"}),
+                "Check both values, or have an expert record the comparison first (event footprint.compare).");
   if (record->expert() == context.signer.party())
-    return fail(Reason::NOT_ELIGIBLE, "",
-                concat({record->expert(),
-                        " made this comparison of the parcel with a mining area's typical stones, and so cannot "
-                        "confirm it. Another expert must confirm it."}));
+    return fail(
+        Reason::NOT_ELIGIBLE, "",
+        concat({record->expert(),
+                " made this comparison of the parcel with a mining area's typical stones, and so cannot confirm it"}),
+        "Another expert must confirm it.");
   if (!record->second_expert().empty())
     return fail(Reason::EXISTS_ALREADY, "number",
                 concat({record->second_expert(),
-                        " has already confirmed this comparison of the parcel with a mining area's typical stones. No "
-                        "further confirmation is needed."}));
+                        " has already confirmed this comparison of the parcel with a mining area's typical stones"}),
+                "No further confirmation is needed.");
   record->set_second_expert(context.signer.party());
   context.transaction.store(key_of<v1::ComparisonRecord>(own), *record);
   return {};

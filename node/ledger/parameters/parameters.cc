@@ -43,8 +43,8 @@ Result<void> apply(Context& context, const v1::RuleChange& event) {
   TRY(require_chair(context));
   if (const std::uint32_t since = parameter_since(event.parameter()); since > context.rules_version)
     return fail(Reason::FIELD_OUT_OF_RANGE, "parameter",
-                concat({"the parameter ", event.parameter(), " requires rules version ", std::to_string(since),
-                        ". Change it after the network has upgraded to that version."}));
+                concat({"the parameter ", event.parameter(), " requires rules version ", std::to_string(since)}),
+                "Change it after the network has upgraded to that version.");
   v1::Parameters changed = context.network.parameters();
   TRY(set_parameter(changed, event.parameter(), event.value()));
   const v1::Parameters& parameters = context.network.parameters();
@@ -53,8 +53,8 @@ Result<void> apply(Context& context, const v1::RuleChange& event) {
   const TimeMs earliest{announced.value + days * kDayMs};
   if (event.from_ms() < earliest.value)
     return fail(Reason::PERIOD_TOO_SHORT, "from_ms",
-                concat({"a parameter change must be announced at least ", std::to_string(days),
-                        " days in advance. Set its start to ", format_time(earliest), " or later."}));
+                concat({"a parameter change must be announced at least ", std::to_string(days), " days in advance"}),
+                concat({"Set its start to ", format_time(earliest), " or later."}));
   TRY(use_adopted_motion(context, event));
 
   // Reload the stored record instead of using `context.network`. An earlier event of this envelope may have changed the
@@ -65,8 +65,8 @@ Result<void> apply(Context& context, const v1::RuleChange& event) {
   if (context.has(RulesFeature::kParameterChangesByDate) &&
       is_superseded(network, event.parameter(), event.from_ms(), context.now))
     return fail(Reason::BAD_DATES, "from_ms",
-                concat({"a later change of ", event.parameter(),
-                        " has already taken effect. To change the parameter again, open a new motion."}));
+                concat({"a later change of ", event.parameter(), " has already taken effect"}),
+                "To change the parameter again, open a new motion.");
   v1::ParameterChange& change = *network.add_parameter_changes();
   change.set_parameter(event.parameter());
   change.set_value(event.value());

@@ -22,28 +22,28 @@ namespace {
 
 Result<v1::PlanRecord> find_plan(const Context& context, const std::string& id) {
   if (auto record = context.transaction.find<v1::PlanRecord>(id)) return *std::move(record);
-  return fail(Reason::NOT_FOUND, "id", concat({"the plan ", id, " is not on the ledger. Check the plan's id."}));
+  return fail(Reason::NOT_FOUND, "id", concat({"the plan ", id, " is not on the ledger"}), "Check the plan's id.");
 }
 
-Result<void> check_state(const v1::PlanRecord& plan, v1::PlanState wanted, std::string_view meaning) {
+Result<void> check_state(const v1::PlanRecord& plan, v1::PlanState wanted, std::string_view meaning,
+                         const Remedy& remedy) {
   if (plan.state() == wanted) return {};
   return fail(
       Reason::WRONG_STATE, "id",
       concat({"the plan ", plan.id(), " is ", value_name(*v1::PlanState_descriptor()->FindValueByNumber(plan.state())),
-              ", so it is not ", meaning}));
+              ", so it is not ", meaning}),
+      remedy);
 }
 
 Result<void> check_monitors(const Context& context, const v1::PlanPropose& event) {
   for (const std::string& party : event.monitors()) {
     if (party == context.signer.party())
-      return fail(Reason::NOT_ELIGIBLE, "monitors",
-                  "a participant cannot monitor its own plan. Name other participants or observers as monitors.");
+      return fail(Reason::NOT_ELIGIBLE, "monitors", "a participant cannot monitor its own plan",
+                  "Name other participants or observers as monitors.");
     TRY(require_connected(context, party, "monitors"));
     if (!is_member(context, party) && !context.transaction.contains(key_of<v1::ObserverRecord>(party)))
-      return fail(
-          Reason::NOT_FOUND, "monitors",
-          concat(
-              {party, " is neither a current participant nor an observer. Check the codes of the plan's monitors."}));
+      return fail(Reason::NOT_FOUND, "monitors", concat({party, " is neither a current participant nor an observer"}),
+                  "Check the codes of the plan's monitors.");
   }
   return {};
 }
@@ -54,8 +54,8 @@ Result<void> check_content(const Context& context, const v1::PlanPropose& event)
     const auto measure = context.transaction.find<v1::MeasureRecord>(event.measure());
     if (!measure || measure->target() != context.signer.party())
       return fail(Reason::NO_SUCH_MEASURE, "measure",
-                  concat({event.measure(), " is not a measure imposed on ", context.signer.party(),
-                          ". Give the id of a measure against your own participant, such as its suspension."}));
+                  concat({event.measure(), " is not a measure imposed on ", context.signer.party()}),
+                  "Give the id of a measure against your own participant, such as its suspension.");
   }
   const std::int32_t today = day_of(context.now);
   for (const v1::PlannedStep& step : event.steps())
@@ -83,10 +83,9 @@ Result<void> check_step(const Context& context, const v1::PlanRecord& plan, v1::
                ? Result<void>()
                : refuse_signer(context.signer, concat({"the root key of ", plan.participant()}));
   if (from != v1::STEP_STATE_DONE || to == v1::STEP_STATE_DONE)
-    return fail(
-        Reason::WRONG_STATE, "state",
-        "this step of the plan cannot change to the state that you gave. Check the step's current state. The "
-        "participant can mark an open step as done, and one of the plan's monitors can then verify or reopen it.");
+    return fail(Reason::WRONG_STATE, "state", "this step of the plan cannot change to the state that you gave",
+                "Check the step's current state. The participant can mark an open step as done, and one of the plan's "
+                "monitors can then verify or reopen it.");
   return signed_by_monitor(context, plan) ? Result<void>() : refuse_signer(context.signer, "a monitor of the plan");
 }
 
@@ -96,10 +95,10 @@ Result<void> apply(Context& context, const v1::PlanPropose& event) {
   TRY(require_participant(context));
   if (const auto before = context.transaction.find<v1::PlanRecord>(event.id())) {
     if (before->participant() != context.signer.party())
-      return fail(Reason::EXISTS_ALREADY, "id",
-                  concat({"the plan ", event.id(), " belongs to another participant. Use another id."}));
-    TRY(check_state(*before, v1::PLAN_STATE_PROPOSED,
-                    "open to changes. To propose different steps, create a new plan with another id."));
+      return fail(Reason::EXISTS_ALREADY, "id", concat({"the plan ", event.id(), " belongs to another participant"}),
+                  "Use another id.");
+    TRY(check_state(*before, v1::PLAN_STATE_PROPOSED, "open to changes",
+                    "To propose different steps, create a new plan with another id."));
   }
   TRY(check_content(context, event));
   v1::PlanRecord plan;
@@ -121,7 +120,7 @@ Result<void> apply(Context& context, const v1::PlanPropose& event) {
 
 Result<void> apply(Context& context, const v1::PlanAgree& event) {
   TRY_ASSIGN(auto plan, find_plan(context, event.id()));
-  TRY(check_state(plan, v1::PLAN_STATE_PROPOSED, "waiting for agreement. No action is needed."));
+  TRY(check_state(plan, v1::PLAN_STATE_PROPOSED, "waiting for agreement", "No action is needed."));
   const auto group = context.transaction.find<v1::GroupRecord>(kMonitoringGroup);
   const bool group_decides = group && group->chair() != plan.participant();
   const bool chair = require_impartial_chair(context, plan.participant()).has_value();
@@ -136,13 +135,12 @@ Result<void> apply(Context& context, const v1::PlanAgree& event) {
 
 Result<void> apply(Context& context, const v1::PlanProgress& event) {
   TRY_ASSIGN(auto plan, find_plan(context, event.id()));
-  TRY(check_state(plan, v1::PLAN_STATE_AGREED,
-                  "in progress. Check the plan's id. This event is accepted only after a plan is agreed, and before it "
-                  "is fulfilled."));
+  TRY(check_state(
+      plan, v1::PLAN_STATE_AGREED, "in progress",
+      "Check the plan's id. This event is accepted only after a plan is agreed, and before it is fulfilled."));
   if (event.step() > static_cast<std::uint32_t>(plan.steps_size()))
-    return fail(
-        Reason::NOT_FOUND, "step",
-        concat({"the plan has no such step. Give a step number from 1 to ", std::to_string(plan.steps_size()), "."}));
+    return fail(Reason::NOT_FOUND, "step", "the plan has no such step",
+                concat({"Give a step number from 1 to ", std::to_string(plan.steps_size()), "."}));
   v1::StepLine& step = *plan.mutable_steps(static_cast<int>(event.step()) - 1);
   TRY(check_step(context, plan, step.state(), event.state()));
   step.set_state(event.state());
@@ -160,25 +158,25 @@ Result<void> apply(Context& context, const v1::PlanProgress& event) {
 Result<void> apply(Context& context, const v1::PlanInspect& event) {
   TRY_ASSIGN(const auto plan, find_plan(context, event.id()));
   if (!signed_by_monitor(context, plan)) return refuse_signer(context.signer, "a monitor of the plan");
-  TRY(check_state(plan, v1::PLAN_STATE_AGREED,
-                  "in progress. Check the plan's id. This event is accepted only after a plan is agreed, and before it "
-                  "is fulfilled."));
+  TRY(check_state(
+      plan, v1::PLAN_STATE_AGREED, "in progress",
+      "Check the plan's id. This event is accepted only after a plan is agreed, and before it is fulfilled."));
   const auto certificate = context.transaction.find<v1::CertificateRecord>(event.number());
   if (!certificate) return fail(Reason::UNKNOWN_CERTIFICATE, "number", unknown_number_message(event.number()));
   if (certificate->exporter() != plan.participant())
     return fail(Reason::WRONG_PARTY, "number",
                 concat({event.number(), " is not an export of ", plan.participant(),
-                        ", the participant that this plan is for. Check the certificate number and the plan's id."}));
+                        ", the participant that this plan is for"}),
+                "Check the certificate number and the plan's id.");
   if (certificate->state() != v1::CERTIFICATE_STATE_PENDING_COAPPROVAL &&
       certificate->state() != v1::CERTIFICATE_STATE_ISSUED)
-    return fail(Reason::WRONG_STATE, "number",
-                "goods can be inspected only while they are waiting to be shipped. Check the certificate's number and "
-                "its current state.");
+    return fail(Reason::WRONG_STATE, "number", "goods can be inspected only while they are waiting to be shipped",
+                "Check the certificate's number and its current state.");
   if (context.transaction.contains(key_of<v1::InspectionRecord>(event.number())))
     return fail(Reason::EXISTS_ALREADY, "number",
-                concat({"the goods of ", event.number(),
-                        " have already been inspected. Only one inspection can be recorded for each certificate. If "
-                        "you inspected other goods, check the certificate's number."}));
+                concat({"the goods of ", event.number(), " have already been inspected"}),
+                "Only one inspection can be recorded for each certificate. If you inspected other goods, check the "
+                "certificate's number.");
   v1::InspectionRecord inspection;
   inspection.set_number(event.number());
   inspection.set_plan(event.id());

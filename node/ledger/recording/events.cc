@@ -8,9 +8,10 @@ Result<void> require_recorded(const v1::CertificateRecord& certificate) {
   if (certificate.printed_number().empty())
     return fail(Reason::WRONG_STATE, "number",
                 "the exporter issued this certificate on the ledger, but this event is only for certificates that an "
-                "importer recorded from paper. Give the id of such a record, which ends with the importer's code.");
+                "importer recorded from paper",
+                "Give the id of such a record, which ends with the importer's code.");
   if (certificate.state() == v1::CERTIFICATE_STATE_VOIDED)
-    return fail(Reason::WRONG_STATE, "number", "the importer has voided this record. No action is needed.");
+    return fail(Reason::WRONG_STATE, "number", "the importer has voided this record", "No action is needed.");
   return {};
 }
 

@@ -29,8 +29,8 @@ Result<void> apply(Context& context, const v1::ReceiptRecordPrinted& event);
 /// stay valid for `validity_days`.
 bool has_recordable_certificates(const Context& context, const v1::ParticipantRecord& exporter);
 
-/// Returns why the goods must wait for an officer's decision, or "" if nothing requires that. The recorder typed the
-/// issue date, so today's measures count too.
+/// Returns the stored sentence for why recorded goods must wait for an officer's decision, or "" if nothing requires
+/// that. The recorder typed the issue date, so today's measures count too.
 std::string cause_of_hold(const Context& context, const v1::CertificateRecord& record);
 
 /// Fails with WRONG_STATE unless an importer recorded the certificate from paper and has not voided it.

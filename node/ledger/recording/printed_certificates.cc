@@ -25,6 +25,7 @@
 #include "node/ledger/lookups/traders.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/stored_sentences.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "proto/base/civil_time.h"
 
@@ -39,42 +40,42 @@ constexpr std::int32_t kPrintedValidityDaysMax = 3653;
 Error with_advice_for_copy(Error error) {
   // These errors already say how to proceed with the certificate as it is.
   if (error.reason == Reason::HS_SUM_MISMATCH || error.reason == Reason::MALFORMED_NUMBER ||
-      (error.reason == Reason::VALIDITY_TOO_LONG && !error.message.ends_with('.')) ||
-      error.reason == Reason::UNKNOWN_TRADER || error.message.ends_with("_cause).") ||
-      (error.reason == Reason::HS_NOT_ROUGH && error.message.ends_with('.')))
+      (error.reason == Reason::VALIDITY_TOO_LONG && !error.message.has_own_remedy()) ||
+      error.reason == Reason::UNKNOWN_TRADER || !error.message.remedy().field().empty() ||
+      (error.reason == Reason::HS_NOT_ROUGH && error.message.has_own_remedy()))
     return error;
-  error.message += concat({error.message.ends_with('.') ? "" : ". Check your typing.",
-                           " If the entry matches the certificate, do not change it. Do not release the goods, and "
-                           "contact the exporting authority."});
+  if (!error.message.has_own_remedy()) error.message.add_remedy("Check your typing.");
+  error.message.add_remedy(
+      "If the entry matches the certificate, do not change it. Do not release the goods, and contact the exporting "
+      "authority.");
   return error;
 }
 
-std::string_view late_recording_advice(const Context& context) {
+Remedy late_recording_advice(const Context& context) {
   return context.has(RulesFeature::kCorrections)
-             ? " To record it after the deadline, with a second key, give a reason (correction_cause)."
+             ? " To record it after the deadline, with a second key, give a reason" + in_field("correction_cause") + "."
              : "";
 }
 
 /// Checks that the exporter's certificates can be recorded now.
 Result<void> check_recordable_exporter(const Context& context, const std::string& code, Deadline deadline) {
   if (code == context.signer.party())
-    return fail(Reason::INTRA_PARTICIPANT, "exporter",
-                concat({"the exporter and the importer are both ", code,
-                        ". Check your typing. If the certificate "
-                        "has your own prefix, do not release the goods, and ask the office that issued it."}));
+    return fail(Reason::INTRA_PARTICIPANT, "exporter", concat({"the exporter and the importer are both ", code}),
+                "Check your typing. If the certificate has your own prefix, do not release the goods, and ask the "
+                "office that issued it.");
   const auto exporter = context.transaction.find<v1::ParticipantRecord>(code);
   if (!exporter)
-    return fail(Reason::NOT_A_PARTICIPANT, "exporter",
-                concat({code, " is not listed as a participant. Check the code. If it takes part in the scheme, a ",
-                        "motion must list it first (event participant.add_unconnected)."}));
+    return fail(Reason::NOT_A_PARTICIPANT, "exporter", concat({code, " is not listed as a participant"}),
+                "Check the code. If it takes part in the scheme, a motion must list it first (event "
+                "participant.add_unconnected).");
   const bool used_paper = exporter->connected_ms() != 0;
   if (has_recordable_certificates(context, *exporter) || (used_paper && deadline == Deadline::kWaived)) return {};
   const std::int32_t days = context.network.parameters().validity_days();
   return fail(Reason::ALREADY_CONNECTED, "exporter",
               concat({code, " uses this ledger, and a printed certificate can be recorded only until ",
-                      std::to_string(days), " days after its exporter connects. Ask ", code,
-                      " to enter the certificate. If it did not issue it, report an incident.",
-                      used_paper ? late_recording_advice(context) : ""}));
+                      std::to_string(days), " days after its exporter connects"}),
+              concat({"Ask ", code, " to enter the certificate. If it did not issue it, report an incident."}) +
+                  (used_paper ? late_recording_advice(context) : ""));
 }
 
 /// Returns the id for a new record. A number that the importer already has needs a stated cause, so that a repeated
@@ -88,20 +89,20 @@ Result<std::string> new_record_id(const Context& context, const v1::CertificateR
     if (other.printed_number() != event.number() && other.importer() == importer) own = other.number();
   if (own && event.duplicate_cause().empty())
     return fail(
-        Reason::DUPLICATE_NUMBER, "number",
-        concat({importer, " already has the certificate ", *own, " on the ledger. Check the number. If this is ",
-                "a second document with the same number, keep the number and give the reason (duplicate_cause)."}));
+        Reason::DUPLICATE_NUMBER, "number", concat({importer, " already has the certificate ", *own, " on the ledger"}),
+        "Check the number. If this is a second document with the same number, keep the number and give the reason" +
+            in_field("duplicate_cause") + ".");
   const std::optional<std::string> id = next_recording_id(recordings, event.number(), importer);
   if (!id)
     return fail(Reason::RECORD_FULL, "number",
                 concat({importer, " has already recorded this number ", std::to_string(kRecordingsPerImporterMax),
-                        " times, which is the maximum. If one of those records is this document, amend it. "
-                        "Otherwise do not release the goods, and report an incident."}));
+                        " times, which is the maximum"}),
+                "If one of those records is this document, amend it. Otherwise do not release the goods, and report an "
+                "incident.");
   // Older rules versions allow a lot of opening stock to have such a name.
   if (context.transaction.contains(key_of<v1::LotRecord>(*id)))
-    return fail(Reason::DUPLICATE_NUMBER, "number",
-                concat({"a lot of opening stock is already named ", *id,
-                        ". Check your typing. If the number is right, do not release the goods, and tell the Chair."}));
+    return fail(Reason::DUPLICATE_NUMBER, "number", concat({"a lot of opening stock is already named ", *id}),
+                "Check your typing. If the number is right, do not release the goods, and tell the Chair.");
   return *id;
 }
 
@@ -122,8 +123,8 @@ Result<void> check_printed_age(const Context& at_entry, const v1::CertificateRec
   if (today(at_entry) <= last_day) return {};
   return fail(Reason::BAD_DATES, "issue_day",
               concat({"the certificate was issued on ", format_date(record.issue_day()),
-                      ", so the deadline for recording it was ", format_date(last_day), ". Check the dates.",
-                      late_recording_advice(at_entry)}));
+                      ", so the deadline for recording it was ", format_date(last_day)}),
+              "Check the dates." + late_recording_advice(at_entry));
 }
 
 }  // namespace
@@ -142,20 +143,20 @@ Result<void> check_printed_dates(const Context& context, const v1::CertificateRe
     const bool is_too_late =
         context.has(RulesFeature::kCorrections) && days_expired > late_entry_days(then, record.expiry_day());
     if (record.late_cause().empty() && !is_too_late)
-      return fail(Reason::BAD_DATES, "expiry_day",
-                  concat({expired, ". Check the dates. If the goods left in time, give the reason for recording the ",
-                          "certificate now (late_cause)."}));
+      return fail(Reason::BAD_DATES, "expiry_day", expired,
+                  "Check the dates. If the goods left in time, give the reason for recording the certificate now" +
+                      in_field("late_cause") + ".");
     if (const std::int32_t days = late_entry_days(then, record.expiry_day()); days_expired > days)
       return fail(Reason::BAD_DATES, "expiry_day",
-                  concat({expired, ", but can be recorded only until ", std::to_string(days),
-                          " days after that. Check the dates.", late_recording_advice(context)}));
+                  concat({expired, ", but can be recorded only until ", std::to_string(days), " days after that"}),
+                  "Check the dates." + late_recording_advice(context));
   }
   const TimeMs connected{context.transaction.find<v1::ParticipantRecord>(record.exporter()).value().connected_ms()};
   if (connected.value == 0 || record.issue_day() <= day_of(connected)) return {};
   return fail(Reason::ALREADY_CONNECTED, "issue_day",
               concat({record.exporter(), " connected to this ledger on ", format_date(day_of(connected)),
-                      ", so its later certificates must be on the ledger. Check the issue date, or ask ",
-                      record.exporter(), " to enter the certificate."}));
+                      ", so its later certificates must be on the ledger"}),
+              concat({"Check the issue date, or ask ", record.exporter(), " to enter the certificate."}));
 }
 
 Result<void> check_printed_fields(const Context& context, const v1::CertificateRecord& record, Deadline deadline) {
@@ -180,7 +181,7 @@ void store_as_arrived(Context& context, v1::CertificateRecord& record, std::stri
   const bool is_held = !hold.empty() || record.state() == v1::CERTIFICATE_STATE_HELD;
   record.set_state(is_held ? v1::CERTIFICATE_STATE_HELD : v1::CERTIFICATE_STATE_ARRIVED);
   note_measures(context, record);
-  store_certificate(context, record, join_causes(cause, hold), on_behalf_of);
+  store_certificate(context, record, stored_sentences::join_causes(cause, hold), on_behalf_of);
   update_duplicate_flags(context, record.printed_number());
 }
 
@@ -214,15 +215,14 @@ bool has_recordable_certificates(const Context& context, const v1::ParticipantRe
 }
 
 std::string cause_of_hold(const Context& context, const v1::CertificateRecord& record) {
-  if (record.presented_twice()) return "another certificate with this number has been presented";
-  if (const Result<void> allowed = require_may_trade(context, record); !allowed) return allowed.error().message;
-  if (const Result<void> allowed = require_no_ban(context, record); !allowed) return allowed.error().message;
+  if (record.presented_twice()) return stored_sentences::presented_twice();
+  if (const auto restriction = restriction_on_recorded(context, record)) return *restriction;
   Context then = context;
   for (const std::int64_t at_ms : {context.now.value, record.shipped_ms(), record.issue_day() * kDayMs}) {
     then.now = TimeMs{at_ms};
     auto measure = export_monitoring(then, record.exporter());
     if (!measure) measure = partial_export(then, record.exporter());
-    if (measure) return concat({"the measure ", measure->id(), " restricts the exports of ", record.exporter()});
+    if (measure) return stored_sentences::exports_restricted(measure->id(), record.exporter());
   }
   return {};
 }

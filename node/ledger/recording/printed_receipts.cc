@@ -23,8 +23,8 @@ Result<void> check_printed_receipt_day(const Context& context, const v1::Certifi
   if (day >= shipped - slack && day <= today(context) + slack) return {};
   return fail(Reason::BAD_DATES, "receipt_day",
               concat({"the date of receipt must be between the shipment (", format_date(shipped),
-                      ") and the ledger's date (", format_date(today(context)), "), but is ", format_date(day),
-                      ". Check the date on the import confirmation."}));
+                      ") and the ledger's date (", format_date(today(context)), "), but is ", format_date(day)}),
+              "Check the date on the import confirmation.");
 }
 
 }  // namespace
@@ -32,9 +32,10 @@ Result<void> check_printed_receipt_day(const Context& context, const v1::Certifi
 Result<void> apply(Context& context, const v1::ReceiptRecordPrinted& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_exporter(context, event.number()));
   if (!is_unconnected(context, certificate.importer()))
-    return fail(Reason::ALREADY_CONNECTED, "number",
-                concat({"the importer, ", certificate.importer(),
-                        ", uses this ledger, so only it can confirm the receipt. Ask its importing office."}));
+    return fail(
+        Reason::ALREADY_CONNECTED, "number",
+        concat({"the importer, ", certificate.importer(), ", uses this ledger, so only it can confirm the receipt"}),
+        "Ask its importing office.");
   TRY(require_state(context, certificate));
   TRY(check_printed_receipt_day(context, certificate, event.receipt_day()));
   const ReceivedFigures figures{event.weight_centicarats(), event.value_cents(), event.parcels(), event.receipt_day(),

@@ -66,8 +66,8 @@ Result<void> check_period(const std::string& period, std::optional<PeriodKind> w
   const std::string_view form = !wanted                          ? "2007Q1 or 2007H1"
                                 : wanted == PeriodKind::kQuarter ? "2007Q1 for a quarter"
                                                                  : "2007H1 for a half-year";
-  return fail(Reason::BAD_DATES, "period",
-              concat({"the period is not valid for this report. Write it like ", form, "."}));
+  return fail(Reason::BAD_DATES, "period", "the period is not valid for this report",
+              concat({"Write it like ", form, "."}));
 }
 
 /// Fails with ALREADY_REPORTED if a report exists (`version` > 0) and the new one gives no cause.
@@ -75,8 +75,8 @@ Result<void> check_version(std::uint32_t version, const std::string& cause, std:
                            std::int64_t at_ms) {
   if (version == 0 || !cause.empty()) return {};
   return fail(Reason::ALREADY_REPORTED, std::string(field),
-              concat({"this report was already filed on ", format_date(day_of(TimeMs{at_ms})),
-                      ". To replace it, give the reason in the field \"cause\"."}));
+              concat({"this report was already filed on ", format_date(day_of(TimeMs{at_ms}))}),
+              "To replace it, give the reason in the field \"cause\".");
 }
 
 /// Returns the signer's statistics record for the event's period, with its version incremented, for the caller to fill
@@ -115,29 +115,25 @@ Result<void> check_past_year(const Context& context, const std::string& year) {
   if (end_of_period(year + "H2") > first)
     return fail(Reason::BAD_DATES, "period",
                 concat({"a whole year can be reported only if it ended by ", format_date(day_of(first)),
-                        ", when the participant joined the ledger. Report each half-year "
-                        "instead, such as 2007H1."}));
+                        ", when the participant joined the ledger"}),
+                "Report each half-year instead, such as 2007H1.");
   for (const std::string_view half : {"H1", "H2"})
     if (is_reported(context, year + std::string(half)))
-      return fail(
-          Reason::ALREADY_REPORTED, "period",
-          concat(
-              {year, half,
-               " has already been reported, so the year cannot be reported as a whole. Report by half-year instead."}));
+      return fail(Reason::ALREADY_REPORTED, "period",
+                  concat({year, half, " has already been reported, so the year cannot be reported as a whole"}),
+                  "Report by half-year instead.");
   return {};
 }
 
 Result<void> check_half_year(const Context& context, const v1::StatsProduction& event) {
   if (!event.source().empty())
-    return fail(Reason::FIELD_OUT_OF_RANGE, "source",
-                "a half-year report must not name a source for its figures. Remove the source. Only reports on whole "
-                "years before the participant joined the ledger can name a source.");
+    return fail(
+        Reason::FIELD_OUT_OF_RANGE, "source", "a half-year report must not name a source for its figures",
+        "Remove the source. Only reports on whole years before the participant joined the ledger can name a source.");
   const std::string year = event.period().substr(0, kYearDigits);
   if (!context.has(RulesFeature::kWholeYearProduction) || !is_reported(context, year)) return {};
-  return fail(Reason::ALREADY_REPORTED, "period",
-              concat({"the whole year ", year,
-                      " has already been reported. To correct it, replace the report for the whole year and give the "
-                      "reason in the field \"cause\"."}));
+  return fail(Reason::ALREADY_REPORTED, "period", concat({"the whole year ", year, " has already been reported"}),
+              "To correct it, replace the report for the whole year and give the reason in the field \"cause\".");
 }
 
 Result<void> check_amounts(const Context& context, std::string_view field, std::int64_t weight_centicarats,
@@ -192,8 +188,8 @@ Result<void> apply(Context& context, const v1::StatsUnable& event) {
   if (record.version() != 0)
     return fail(Reason::ALREADY_REPORTED, "period",
                 concat({"the statistics for this period were already filed on ",
-                        format_date(day_of(TimeMs{record.reported_ms()})),
-                        ". You do not need to declare that you are unable to report them."}));
+                        format_date(day_of(TimeMs{record.reported_ms()}))}),
+                "You do not need to declare that you are unable to report them.");
   record.set_unable(event.cause());
   store_statistics(context, record);
   return {};
@@ -229,8 +225,8 @@ Result<void> apply(Context& context, const v1::ReportComment& event) {
   auto record = context.transaction.find<v1::AnnualReportRecord>(own);
   if (!record)
     return fail(Reason::NOT_FOUND, "year",
-                concat({event.participant(), " has not filed an annual report for ", std::to_string(event.year()),
-                        ". Check the participant and the year, or wait until the report is filed."}));
+                concat({event.participant(), " has not filed an annual report for ", std::to_string(event.year())}),
+                "Check the participant and the year, or wait until the report is filed.");
   auto& comments = *record->mutable_comments();
   const auto earlier = std::ranges::find(comments, party, &v1::ReportRemark::by);
   if (earlier == comments.end()) {
@@ -250,20 +246,20 @@ Result<void> apply(Context& context, const v1::NoticeNonreporting& event) {
   TRY(require_chair(context));
   TRY(require_connected(context, event.target(), "target"));
   if (!is_member(context, event.target()))
-    return fail(Reason::NOT_A_PARTICIPANT, "target",
-                concat({event.target(), " is not currently a participant. Name a current participant."}));
+    return fail(Reason::NOT_A_PARTICIPANT, "target", concat({event.target(), " is not currently a participant"}),
+                "Name a current participant.");
   for (int index = 0; index < event.periods_size(); ++index) {
     const std::string& period = event.periods(index);
     const std::string field = "periods[" + std::to_string(index) + "]";
     if (!kind_of_period(period))
-      return fail(Reason::BAD_DATES, field, "the period is not valid. Write it like 2007Q1 or 2007H1.");
+      return fail(Reason::BAD_DATES, field, "the period is not valid", "Write it like 2007Q1 or 2007H1.");
     TRY(check_ended(context, field, period, end_of_period(period)));
     v1::StatisticsRecord record = load_statistics(context, event.target(), period);
     if (record.version() != 0)
       return fail(Reason::ALREADY_REPORTED, field,
                   concat({event.target(), " already reported ", period, " on ",
-                          format_date(day_of(TimeMs{record.reported_ms()})),
-                          ". Remove this period from the notice of missing statistics."}));
+                          format_date(day_of(TimeMs{record.reported_ms()}))}),
+                  "Remove this period from the notice of missing statistics.");
     record.set_noticed_ms(context.now.value);
     store_statistics(context, record);
   }

@@ -27,20 +27,21 @@ bool signed_by_addressee(const Context& context, const std::string& addressee) {
 Result<void> apply(Context& context, const v1::StatsQuery& event) {
   TRY(require_participant(context));
   if (context.transaction.contains(key_of<v1::StatisticsQueryRecord>(event.id())))
-    return fail(
-        Reason::EXISTS_ALREADY, "id",
-        concat({"the statistics query ", event.id(), " is already on the ledger. For a new query, use another id."}));
+    return fail(Reason::EXISTS_ALREADY, "id",
+                concat({"the statistics query ", event.id(), " is already on the ledger"}),
+                "For a new query, use another id.");
   TRY(require_connected(context, event.addressee(), "addressee"));
   if (!is_member(context, event.addressee()) &&
       !context.transaction.contains(key_of<v1::GroupRecord>(event.addressee())))
     return fail(Reason::NOT_FOUND, "addressee",
-                concat({event.addressee(), " is neither a current participant nor a working group. Check the code."}));
+                concat({event.addressee(), " is neither a current participant nor a working group"}),
+                "Check the code.");
   if (signed_by_addressee(context, event.addressee()))
     return fail(Reason::NOT_ELIGIBLE, "addressee",
-                concat({context.signer.party(),
-                        " cannot address a query to itself or to a group that it chairs. Name another addressee."}));
+                concat({context.signer.party(), " cannot address a query to itself or to a group that it chairs"}),
+                "Name another addressee.");
   if (!kind_of_period(event.period()))
-    return fail(Reason::BAD_DATES, "period", "the period is not valid. Write it like 2007Q1 or 2007H1.");
+    return fail(Reason::BAD_DATES, "period", "the period is not valid", "Write it like 2007Q1 or 2007H1.");
   v1::StatisticsQueryRecord record;
   record.set_id(event.id());
   record.set_asked_by(context.signer.party());
@@ -56,9 +57,8 @@ Result<void> apply(Context& context, const v1::StatsQuery& event) {
 Result<void> apply(Context& context, const v1::StatsAnswer& event) {
   auto record = context.transaction.find<v1::StatisticsQueryRecord>(event.id());
   if (!record)
-    return fail(Reason::NOT_FOUND, "id",
-                concat({"the statistics query ", event.id(),
-                        " is not on the ledger. Check the id of the query that you want to answer."}));
+    return fail(Reason::NOT_FOUND, "id", concat({"the statistics query ", event.id(), " is not on the ledger"}),
+                "Check the id of the query that you want to answer.");
   if (!signed_by_addressee(context, record->addressee()))
     return refuse_signer(
         context.signer, concat({"the root key of ", record->addressee(), " (for a working group, that of its chair)"}));

@@ -19,16 +19,14 @@ constexpr int kDialogueEntriesMax = 100;
 
 Result<v1::IndicationRecord> find_indication(const Context& context, const std::string& id) {
   if (auto record = context.transaction.find<v1::IndicationRecord>(id)) return *std::move(record);
-  return fail(Reason::NOT_FOUND, "id",
-              concat({"the indication ", id,
-                      " is not on the ledger. Give the id of a recorded indication (a concern that a participant's "
-                      "controls are failing)."}));
+  return fail(Reason::NOT_FOUND, "id", concat({"the indication ", id, " is not on the ledger"}),
+              "Give the id of a recorded indication (a concern that a participant's controls are failing).");
 }
 
 Result<void> refuse_already_assessed(const v1::IndicationRecord& record) {
   return fail(Reason::WRONG_STATE, "id",
-              concat({"the indication ", record.id(), " has already been assessed (assessment: ", record.cause(),
-                      "). To report a new concern about the participant's controls, raise a new indication."}));
+              concat({"the indication ", record.id(), " has already been assessed (assessment: ", record.cause(), ")"}),
+              "To report a new concern about the participant's controls, raise a new indication.");
 }
 
 /// Checks that an indication of non-compliance may move to the state `next`. Fails with WRONG_STATE if it has already
@@ -46,18 +44,16 @@ Result<void> apply(Context& context, const v1::IndicationRaise& event) {
     return refuse_signer(context.signer, "a participant's root key or an observer");
   if (context.has(RulesFeature::kOnlyMembersAccuse) && is_root_key(context.signer)) TRY(require_member(context));
   if (context.transaction.contains(key_of<v1::IndicationRecord>(event.id())))
-    return fail(Reason::EXISTS_ALREADY, "id",
-                concat({"the indication ", event.id(),
-                        " is already on the ledger. For a new indication (a concern that a participant's controls are "
-                        "failing), use another id."}));
+    return fail(Reason::EXISTS_ALREADY, "id", concat({"the indication ", event.id(), " is already on the ledger"}),
+                "For a new indication (a concern that a participant's controls are failing), use another id.");
   if (!is_member(context, event.about()))
-    return fail(Reason::NOT_A_PARTICIPANT, "about",
-                concat({event.about(), " is not currently a participant. Name a current participant."}));
+    return fail(Reason::NOT_A_PARTICIPANT, "about", concat({event.about(), " is not currently a participant"}),
+                "Name a current participant.");
   TRY(require_connected(context, event.about(), "about"));
   if (event.about() == context.signer.party())
     return fail(Reason::NOT_ELIGIBLE, "about",
-                "a participant cannot raise an indication (a concern that controls are failing) about itself. Name "
-                "another participant.");
+                "a participant cannot raise an indication (a concern that controls are failing) about itself",
+                "Name another participant.");
   v1::IndicationRecord record;
   record.set_id(event.id());
   record.set_about(event.about());
@@ -74,16 +70,13 @@ Result<void> apply(Context& context, const v1::IndicationRaise& event) {
 Result<void> apply(Context& context, const v1::IndicationWeigh& event) {
   TRY_ASSIGN(auto record, find_indication(context, event.id()));
   if (record.about() == context.signer.party())
-    return fail(
-        Reason::NOT_ELIGIBLE, "id",
-        concat({record.about(),
-                " cannot assess an indication about itself. Ask the Chair or the chair of the monitoring group to "
-                "assess this concern. If the concern is about the Chair, the Vice-Chair takes the Chair's place."}));
+    return fail(Reason::NOT_ELIGIBLE, "id", concat({record.about(), " cannot assess an indication about itself"}),
+                "Ask the Chair or the chair of the monitoring group to assess this concern. If the concern is about "
+                "the Chair, the Vice-Chair takes the Chair's place.");
   if (!signed_by_group_chair(context, kMonitoringGroup)) TRY(require_chair_on(context, record.about()));
   if (event.state() == v1::INDICATION_STATE_RAISED)
-    return fail(Reason::FIELD_OUT_OF_RANGE, "state",
-                "the state must be dismissed, asked, credible or settled. Choose one of these four as your assessment "
-                "of the concern.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "state", "the state must be dismissed, asked, credible or settled",
+                "Choose one of these four as your assessment of the concern.");
   TRY(check_open(record, event.state()));
   record.set_state(event.state());
   record.set_cause(event.text());

@@ -12,6 +12,7 @@
 #include "node/ledger/reviews/review_record.h"
 #include "node/ledger/reviews/reviews.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/stored_sentences.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
@@ -31,17 +32,17 @@ Result<void> check_destination(const Context& context, const v1::ReviewCall& eve
   if (event.kind() == v1::REVIEW_KIND_VISIT)
     return fail(
         Reason::FIELD_OUT_OF_RANGE, "kind",
-        "the Chair cannot call a review visit, because a visit needs an invitation from the participant to be "
-        "reviewed. Choose another kind of review, or ask the participant for an invitation (event review.invite).");
+        "the Chair cannot call a review visit, because a visit needs an invitation from the participant to be reviewed",
+        "Choose another kind of review, or ask the participant for an invitation (event review.invite).");
   if (id_is_taken)
-    return fail(Reason::EXISTS_ALREADY, "id",
-                concat({"the review ", event.id(), " is already on the ledger. For a new review, use another id."}));
+    return fail(Reason::EXISTS_ALREADY, "id", concat({"the review ", event.id(), " is already on the ledger"}),
+                "For a new review, use another id.");
   TRY(require_connected(context, event.participant(), "participant"));
   if (is_member(context, event.participant()) || (applies && event.kind() == v1::REVIEW_KIND_EXPERTS)) return {};
   return fail(Reason::NOT_A_PARTICIPANT, "participant",
-              concat({event.participant(),
-                      " is not currently a participant. Name a current participant. An applicant for membership can be "
-                      "reviewed only if you set the kind to \"experts\"."}));
+              concat({event.participant(), " is not currently a participant"}),
+              "Name a current participant. An applicant for membership can be reviewed only if you set the kind to "
+              "\"experts\".");
 }
 
 /// Raises an indication of non-compliance about a participant that declines a review mission.
@@ -53,7 +54,7 @@ void indicate_refusal(Context& context, const v1::ReviewRecord& review) {
   record.set_about(review.participant());
   record.set_state(v1::INDICATION_STATE_RAISED);
   record.set_source("authority");
-  record.set_text(concat({"declined the mission: ", review.cause()}));
+  record.set_text(stored_sentences::mission_declined(review.cause()));
   record.set_raised_by(review.participant());
   record.set_raised_ms(context.now.value);
   context.transaction.store(key, record);
@@ -83,8 +84,8 @@ Result<void> apply(Context& context, const v1::ReviewInvite& event) {
   v1::ReviewRecord record;
   if (const auto before = context.transaction.find<v1::ReviewRecord>(event.id())) {
     if (before->participant() != context.signer.party() || before->kind() != v1::REVIEW_KIND_VISIT)
-      return fail(Reason::EXISTS_ALREADY, "id",
-                  concat({"the review ", event.id(), " is already on the ledger. For a new review, use another id."}));
+      return fail(Reason::EXISTS_ALREADY, "id", concat({"the review ", event.id(), " is already on the ledger"}),
+                  "For a new review, use another id.");
     const bool postpones = context.has(RulesFeature::kVisitPostponement) &&
                            before->state() == v1::REVIEW_STATE_TEAM_NAMED && day_of(context.now) < before->from_day();
     if (!postpones) TRY(check_state(*before, v1::REVIEW_STATE_INVITED));
@@ -110,9 +111,8 @@ Result<void> apply(Context& context, const v1::ReviewCall& event) {
   TRY(check_dates(context, event.from_day(), event.to_day()));
   if (!event.indication().empty() && !context.transaction.contains(key_of<v1::IndicationRecord>(event.indication())))
     return fail(Reason::NOT_FOUND, "indication",
-                concat({"the indication ", event.indication(),
-                        " is not on the ledger. Give the id of the indication (the recorded concern) that led to this "
-                        "review, or leave it out."}));
+                concat({"the indication ", event.indication(), " is not on the ledger"}),
+                "Give the id of the indication (the recorded concern) that led to this review, or leave it out.");
   if (event.kind() == v1::REVIEW_KIND_MISSION) TRY(use_adopted_motion(context, event));
   v1::ReviewRecord record;
   record.set_id(id.value());
@@ -134,8 +134,8 @@ Result<void> apply(Context& context, const v1::ReviewAnswer& event) {
   const bool has_team = record.state() == v1::REVIEW_STATE_TEAM_NAMED && !event.consents();
   if (!has_team) TRY(check_state(record, v1::REVIEW_STATE_CALLED));
   if (!event.consents() && event.cause().empty())
-    return fail(Reason::MISSING_FIELD, "cause",
-                "a reason is required to decline a review or its team. Give the reason in the field \"cause\".");
+    return fail(Reason::MISSING_FIELD, "cause", "a reason is required to decline a review or its team",
+                "Give the reason in the field \"cause\".");
   if (has_team) return decline_team(context, record, event.cause());
   record.set_state(event.consents() ? v1::REVIEW_STATE_INVITED : v1::REVIEW_STATE_DECLINED);
   record.set_cause(event.cause());

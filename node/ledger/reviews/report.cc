@@ -43,10 +43,10 @@ Result<void> check_responses_complete(const Context& context, const v1::ReviewRe
   if (all_signed && (record.commented() || cannot_comment)) return {};
   return fail(Reason::PERIOD_NOT_ENDED, "id",
               concat({"the report cannot be published yet, because ", all_signed ? record.participant() : "the team",
-                      " has until ", format_time(end),
-                      all_signed ? " to comment. Publish it after the comment arrives, or after that time."
-                                 : " to sign. Wait until that time, or until all team members have signed and the "
-                                   "participant has commented."}));
+                      " has until ", format_time(end), all_signed ? " to comment" : " to sign"}),
+              all_signed ? "Publish it after the comment arrives, or after that time."
+                         : "Wait until that time, or until all team members have signed and the "
+                           "participant has commented.");
 }
 
 /// Fails with WRONG_STATE unless more than half of the team members have signed without dissent.
@@ -58,13 +58,15 @@ Result<void> check_team_majority(const v1::ReviewRecord& record) {
   return fail(Reason::WRONG_STATE, "id",
               concat({"only ", std::to_string(agree), " of ", std::to_string(team_size(record)),
                       " team members have signed without dissent, but the report can be published only when more than ",
-                      "half have done so. Collect more signatures, or ", "file a revised report."}));
+                      "half have done so"}),
+              "Collect more signatures, or file a revised report.");
 }
 
 std::unexpected<Error> refuse_unpublished_text(std::string field, std::string_view digest_field) {
   return fail(Reason::TEXT_IS_CONFIDENTIAL, std::move(field),
-              concat({"observers read the whole log of this network, so this text must stay off the ledger until the ",
-                      "report is published. Give its digest instead (", digest_field, ")."}));
+              "observers read the whole log of this network, so this text must stay off the ledger until the report is "
+              "published",
+              concat({"Give its digest instead (", digest_field, ")."}));
 }
 
 /// Checks the findings that `review.publish` reveals against the digest that the team has signed.
@@ -73,8 +75,8 @@ Result<void> check_revealed_findings(const v1::ReviewRecord& record, const v1::R
   const bool is_salted = event.findings().empty() || !event.findings_salt().empty();
   if (is_salted && digest_of_findings(event.findings(), event.findings_salt()) == record.findings_digest()) return {};
   return fail(Reason::WRONG_STATE, "findings",
-              "the findings and their salt do not match the digest that the team has signed. Get both from the team's "
-              "leader, and publish them unchanged.");
+              "the findings and their salt do not match the digest that the team has signed",
+              "Get both from the team's leader, and publish them unchanged.");
 }
 
 /// Adds the text of a dissent after publication, for a member that gave its digest before.
@@ -83,8 +85,8 @@ Result<void> reveal_dissent(Context& context, v1::ReviewRecord& record, const v1
   if (own == record.mutable_signatures()->end() || own->dissent_digest().empty() || !own->dissent().empty() ||
       event.dissent().empty())
     return fail(Reason::WRONG_STATE, "id",
-                "the report is published, so a member can only add the text of its earlier dissent, and only once. No "
-                "other action is needed.");
+                "the report is published, so a member can only add the text of its earlier dissent, and only once",
+                "No other action is needed.");
   own->set_dissent(event.dissent());
   store(context, record);
   return {};
@@ -125,13 +127,14 @@ Result<void> apply(Context& context, const v1::ReviewSign& event) {
     return refuse_signer(context.signer, "a member of the review team other than its leader");
   if (event.digest() != record.digest())
     return fail(Reason::WRONG_STATE, "digest",
-                "the digest (the document's fingerprint) that you gave does not match the team leader's latest report. "
+                "the digest (the document's fingerprint) that you gave does not match the team leader's latest report",
                 "Read the latest report, and sign again with its digest.");
   // Without this check, the leader could change the findings while a member's signature is in flight.
   if (context.has(RulesFeature::kSignedFindings) && event.findings_digest() != record.findings_digest())
-    return fail(Reason::WRONG_STATE, "findings_digest",
-                "the digest does not match the report's current findings, so you signed a different version of the "
-                "findings. Read the current findings, and sign again.");
+    return fail(
+        Reason::WRONG_STATE, "findings_digest",
+        "the digest does not match the report's current findings, so you signed a different version of the findings",
+        "Read the current findings, and sign again.");
   if (reveals) return reveal_dissent(context, record, event);
   if (has_confidential_values(context) && !event.dissent().empty())
     return refuse_unpublished_text("dissent", "dissent_digest");

@@ -13,7 +13,7 @@ namespace kimberlite::ledger {
 
 Result<v1::ReviewRecord> find_review(const Context& context, const std::string& id) {
   if (auto record = context.transaction.find<v1::ReviewRecord>(id)) return *std::move(record);
-  return fail(Reason::NOT_FOUND, "id", concat({"the review ", id, " is not on the ledger. Check the review's id."}));
+  return fail(Reason::NOT_FOUND, "id", concat({"the review ", id, " is not on the ledger"}), "Check the review's id.");
 }
 
 Result<void> check_state(const v1::ReviewRecord& record, v1::ReviewState wanted) {

@@ -23,8 +23,8 @@ Result<void> require_open_round(const Context& context, std::uint32_t round) {
   const std::uint32_t newest = std::max(newest_round(context), 1U);
   if (round <= newest) return {};
   return fail(Reason::FIELD_OUT_OF_RANGE, "round",
-              concat({"round ", std::to_string(round), " of review visits has not been opened. Use round ",
-                      std::to_string(newest),
+              concat({"round ", std::to_string(round), " of review visits has not been opened"}),
+              concat({"Use round ", std::to_string(newest),
                       " or an earlier one, or ask the Chair to open the round (event review.open_round)."}));
 }
 
@@ -32,8 +32,8 @@ Result<void> apply(Context& context, const v1::ReviewOpenRound& event) {
   TRY(require_chair(context));
   if (const std::uint32_t newest = newest_round(context); event.round() <= newest)
     return fail(Reason::EXISTS_ALREADY, "round",
-                concat({"round ", std::to_string(newest),
-                        " of review visits is already open. To open a new round, give a higher number."}));
+                concat({"round ", std::to_string(newest), " of review visits is already open"}),
+                "To open a new round, give a higher number.");
   v1::ReviewRoundRecord record;
   record.set_round(event.round());
   record.set_opened_ms(context.now.value);

@@ -25,14 +25,14 @@ constexpr std::size_t kKindsNeeded = 2;
 /// in the team.
 Result<void> check_impartial(const v1::ReviewRecord& record, std::set<std::string>& team, const std::string& party,
                              std::string_view field) {
-  const auto refuse = [&](std::string_view why) {
-    return fail(Reason::NOT_ELIGIBLE, std::string(field), concat({party, why}));
+  const auto refuse = [&](std::string_view why, const Remedy& remedy) {
+    return fail(Reason::NOT_ELIGIBLE, std::string(field), concat({party, why}), remedy);
   };
-  if (party == record.participant()) return refuse(" is the participant under review. Name another team member.");
+  if (party == record.participant()) return refuse(" is the participant under review", "Name another team member.");
   if (std::ranges::find(record.recused(), party, &v1::Recusal::party) != record.recused().end())
-    return refuse(" left this team because of a conflict of interest. Name another team member.");
+    return refuse(" left this team because of a conflict of interest", "Name another team member.");
   if (!team.insert(party).second)
-    return refuse(" appears twice in the team. List each member once, and do not repeat the leader.");
+    return refuse(" appears twice in the team", "List each member once, and do not repeat the leader.");
   return {};
 }
 
@@ -41,8 +41,8 @@ Result<void> check_governments(const Context& context, const v1::ReviewRecord& r
   const auto check = [&](const std::string& code, std::string_view field) -> Result<void> {
     TRY(require_connected(context, code, field));
     if (is_member(context, code)) return check_impartial(record, team, code, field);
-    return fail(Reason::NOT_A_PARTICIPANT, std::string(field),
-                concat({code, " is not currently a participant. Name a current participant."}));
+    return fail(Reason::NOT_A_PARTICIPANT, std::string(field), concat({code, " is not currently a participant"}),
+                "Name a current participant.");
   };
   TRY(check(event.leader(), "leader"));
   for (const std::string& code : event.governments()) TRY(check(code, "governments"));
@@ -55,8 +55,8 @@ Result<void> check_observers(const Context& context, const v1::ReviewRecord& rec
   for (const std::string& code : event.observers()) {
     const auto observer = context.transaction.find<v1::ObserverRecord>(code);
     if (!observer || observer->left_ms() != 0)
-      return fail(Reason::NOT_FOUND, "observers",
-                  concat({code, " is not currently an observer. Name a current observer."}));
+      return fail(Reason::NOT_FOUND, "observers", concat({code, " is not currently an observer"}),
+                  "Name a current observer.");
     TRY(check_impartial(record, team, code, "observers"));
     kinds.insert(observer->kind());
   }
@@ -66,8 +66,8 @@ Result<void> check_observers(const Context& context, const v1::ReviewRecord& rec
   if (is_mixed) return {};
   return fail(Reason::MISSING_FIELD, "observers",
               concat({"a review team needs observers from both industry and civil society, but the list has ",
-                      kinds.empty() ? "no observers" : "only ", absl::StrJoin(kinds, " and "),
-                      ". Add an observer of each missing kind."}));
+                      kinds.empty() ? "no observers" : "only ", absl::StrJoin(kinds, " and ")}),
+              "Add an observer of each missing kind.");
 }
 
 /// Removes the party from the team. Returns false if it was not in the team.
@@ -107,8 +107,8 @@ Result<void> apply(Context& context, const v1::ReviewRecuse& event) {
   if (!signed_by_root_or_observer(context) || !leave_team(record, context.signer.party()))
     return fail(
         Reason::SIGNER_NOT_AUTHORISED, "",
-        concat({describe_signer(context.signer), " cannot withdraw a member from the team of the review ", event.id(),
-                ". The member that is leaving the team must sign, with its root key or observer key."}));
+        concat({describe_signer(context.signer), " cannot withdraw a member from the team of the review ", event.id()}),
+        "The member that is leaving the team must sign, with its root key or observer key.");
   v1::Recusal& recusal = *record.add_recused();
   recusal.set_party(context.signer.party());
   recusal.set_cause(event.cause());

@@ -43,11 +43,12 @@ v1::RulesRecord newest_rules(const StateReader& state) {
 }
 
 Error rules_too_new_error(const v1::RulesRecord& rules) {
-  return {Reason::RULES_TOO_NEW, "rules",
-          concat({"the network uses rules version ", std::to_string(rules.number()),
-                  ", but this release supports only versions up to ", std::to_string(newest_supported_rules_version()),
-                  ". Install ", rules.release().empty() ? "" : "release ", rules.release(),
-                  rules.release().empty() ? "" : " or ", "a newer release. No data is lost."})};
+  return {
+      Reason::RULES_TOO_NEW, "rules",
+      concat({"the network uses rules version ", std::to_string(rules.number()),
+              ", but this release supports only versions up to ", std::to_string(newest_supported_rules_version())}),
+      concat({"Install ", rules.release().empty() ? "" : "release ", rules.release(),
+              rules.release().empty() ? "" : " or ", "a newer release. No data is lost."})};
 }
 
 Result<void> apply(Context& context, const v1::RulesBegin& event) {
@@ -57,8 +58,8 @@ Result<void> apply(Context& context, const v1::RulesBegin& event) {
   const std::uint32_t newest = version_or_first(network.rules().number());
   if (event.number() <= newest)
     return fail(Reason::EXISTS_ALREADY, "number",
-                concat({"the network already has rules version ", std::to_string(newest),
-                        ". To upgrade the rules, give a higher version number."}));
+                concat({"the network already has rules version ", std::to_string(newest)}),
+                "To upgrade the rules, give a higher version number.");
   v1::RulesRecord& rules = *network.mutable_rules();
   rules.set_number(event.number());
   rules.set_before(context.rules_version);

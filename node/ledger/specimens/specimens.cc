@@ -24,11 +24,11 @@ constexpr int kSpecimensMax = 100;
 Result<void> check_follows(const Context& context, const v1::Specimen& last, const v1::SpecimenPublish& event) {
   const std::int32_t today = day_of(context.now);
   if (event.digest() == last.digest())
-    return fail(
-        Reason::EXISTS_ALREADY, "digest",
-        concat({"this specimen (sample certificate) is already published, for use from ", format_date(last.from_day()),
-                ". No action is needed. To publish a new certificate design, give the digest of the new specimen (the "
-                "fingerprint of its file)."}));
+    return fail(Reason::EXISTS_ALREADY, "digest",
+                concat({"this specimen (sample certificate) is already published, for use from ",
+                        format_date(last.from_day())}),
+                "No action is needed. To publish a new certificate design, give the digest of the new specimen (the "
+                "fingerprint of its file).");
   if (event.from_day() < today)
     return fail(Reason::BAD_DATES, "from_day",
                 concat({"the first day of use of a new specimen (sample certificate) must not be before today, ",
@@ -48,8 +48,8 @@ std::size_t digits_of(const auto& message) {
 
 Result<void> check_prefix_free(const Context& context, const v1::PrefixRegister& event) {
   if (event.digits() != 0 && (event.digits() < kNumberDigits || event.digits() > kNumberDigitsMax))
-    return fail(Reason::FIELD_OUT_OF_RANGE, "digits",
-                "certificate numbers must have 7 or 8 digits. Set digits to 7 or 8.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "digits", "certificate numbers must have 7 or 8 digits",
+                "Set digits to 7 or 8.");
   const v1::DatedHolder last = last_prefix_holder(context, event.prefix());
   const std::string& holder = last.participant();
   if (holder.empty() || (holder == event.participant() && digits_of(last) != digits_of(event))) return {};
@@ -84,7 +84,7 @@ Result<void> apply(Context& context, const v1::SpecimenPublish& event) {
 Result<void> apply(Context& context, const v1::PrefixRegister& event) {
   if (!is_member(context, event.participant()))
     return fail(Reason::NOT_A_PARTICIPANT, "participant",
-                concat({event.participant(), " is not currently a participant. Name a current participant."}));
+                concat({event.participant(), " is not currently a participant"}), "Name a current participant.");
   TRY(require_connected(context, event.participant(), "participant"));
   const bool own = signed_by_root_of(context, event.participant());
   if (!own && !require_impartial_chair(context, event.participant()))
@@ -98,9 +98,8 @@ Result<void> apply(Context& context, const v1::PrefixRegister& event) {
   const std::string& signer = context.signer.party();
   if (std::ranges::find(record->agreed(), signer) != record->agreed().end())
     return fail(Reason::EXISTS_ALREADY, "",
-                concat({signer,
-                        " has already agreed to this prefix for certificate numbers. No action is needed. The prefix "
-                        "is assigned when both the participant and the Chair have agreed."}));
+                concat({signer, " has already agreed to this prefix for certificate numbers"}),
+                "No action is needed. The prefix is assigned when both the participant and the Chair have agreed.");
   const bool other_agreed = std::ranges::any_of(
       record->agreed(), [&](const std::string& party) { return (party == event.participant()) != own; });
   record->set_prefix(event.prefix());

@@ -8,10 +8,10 @@
 namespace kimberlite::ledger {
 namespace {
 
-std::string clauses_on_use(const v1::CertificateRecord& import, std::string_view if_drawn,
-                           std::string_view if_written_off) {
-  if (import.written_off_centicarats() == 0) return std::string(if_drawn);
-  return import.drawn_centicarats() == 0 ? std::string(if_written_off) : concat({if_drawn, " and ", if_written_off});
+template <typename Text>
+Text clauses_on_use(const v1::CertificateRecord& import, const Text& if_drawn, const Text& if_written_off) {
+  if (import.written_off_centicarats() == 0) return if_drawn;
+  return import.drawn_centicarats() == 0 ? if_written_off : if_drawn + " and " + if_written_off;
 }
 
 }  // namespace
@@ -29,9 +29,10 @@ std::string describe_use(const v1::CertificateRecord& import) {
                         concat({"write-offs take ", format_hundredths(import.written_off_centicarats()), " ct"}));
 }
 
-std::string advice_on_use(const v1::CertificateRecord& import) {
-  return clauses_on_use(import, "give those re-exports their true weights and sources (event correct.certificate)",
-                        "undo those write-offs (event correct.write_off)") +
+Remedy advice_on_use(const v1::CertificateRecord& import) {
+  return clauses_on_use(import,
+                        "give those re-exports their true weights and sources" + by_correction("correct.certificate"),
+                        "undo those write-offs" + by_correction("correct.write_off")) +
          ".";
 }
 

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "kimberlite/v1/state.pb.h"
+#include "proto/base/explanation.h"
 
 namespace kimberlite::ledger {
 
@@ -21,6 +22,6 @@ std::int64_t remaining_centicarats(const v1::CertificateRecord& import);
 /// Returns a clause for messages, such as "re-exports draw 5.00 ct and write-offs take 2.00 ct".
 std::string describe_use(const v1::CertificateRecord& import);
 /// Returns the advice for freeing an import's used carats, as a sentence that lacks its first word, such as "First".
-std::string advice_on_use(const v1::CertificateRecord& import);
+Remedy advice_on_use(const v1::CertificateRecord& import);
 
 }  // namespace kimberlite::ledger

@@ -20,9 +20,10 @@ Result<void> require_holders_consent(const Context& context, const v1::StockAdd&
   if (context.decision->is_dry_run || context.signer.party() == holder) return {};
   const auto motion = context.transaction.find<v1::MotionRecord>(event.motion()).value();
   if (motion.opened_by() == holder || std::ranges::count(motion.supporters(), holder) > 0) return {};
-  return fail(Reason::SIGNER_NOT_AUTHORISED, "holder",
-              concat({"the lot would rest on the word of ", holder,
-                      ", which neither proposed nor supported the motion. Ask ", holder, " to carry the motion out."}));
+  return fail(
+      Reason::SIGNER_NOT_AUTHORISED, "holder",
+      concat({"the lot would rest on the word of ", holder, ", which neither proposed nor supported the motion"}),
+      concat({"Ask ", holder, " to carry the motion out."}));
 }
 
 }  // namespace

@@ -36,25 +36,26 @@ Viewer exporting_viewer(const Context& context, const v1::CertificateRecord& cer
 
 Result<void> check_box(const Context& context, const Viewer& viewer, std::string_view side, const std::string& box,
                        std::uint32_t serial) {
-  const auto refuse = [side](Reason reason, std::string_view field, std::string message) {
-    return fail(reason, concat({"encrypted_value.", side, field}), std::move(message));
+  const auto refuse = [side](Reason reason, std::string_view field, std::string_view cause, const Remedy& remedy = {}) {
+    return fail(reason, concat({"encrypted_value.", side, field}), cause, remedy);
   };
   if (!viewer.key) {
     if (viewer.participant == context.signer.party())
       return refuse(Reason::VIEWING_KEY, "_box",
-                    concat({viewer.participant, " has no viewing key, so it could not read its own values. Register ",
-                            "one with the root key first (event key.viewing)."}));
+                    concat({viewer.participant, " has no viewing key, so it could not read its own values"}),
+                    "Register one with the root key first (event key.viewing).");
     if (box.empty() && serial == 0) return {};
     return refuse(Reason::VIEWING_KEY, "_box",
                   concat({"the value must not be encrypted to ", viewer.participant,
-                          ", which has no viewing key for this certificate. Omit that box and its serial number."}));
+                          ", which has no viewing key for this certificate"}),
+                  "Omit that box and its serial number.");
   }
   if (box.empty())
     return refuse(Reason::VIEWING_KEY, "_box",
                   concat({"the value must also be encrypted to the viewing key of ", viewer.participant}));
   if (box.size() != kSeedBoxBytes)
-    return refuse(Reason::BAD_AMOUNT, "_box",
-                  concat({"a box must have ", std::to_string(kSeedBoxBytes), " bytes. Encrypt the value again."}));
+    return refuse(Reason::BAD_AMOUNT, "_box", concat({"a box must have ", std::to_string(kSeedBoxBytes), " bytes"}),
+                  "Encrypt the value again.");
   const v1::ViewingKeyRecord& key = *viewer.key;
   // A pending correction's value is in the log already, so accepting it later reveals nothing. An even older key may be
   // lost or a thief's, and then its participant could not read the value.
@@ -71,19 +72,20 @@ Result<void> check_new_value(const Context& context, const v1::CertificateRecord
                              const v1::ConfidentialValue& value, int amounts) {
   if (value.ByteSizeLong() == 0)
     return fail(Reason::VALUE_NOT_ENCRYPTED, "encrypted_value",
-                "this network keeps prices confidential, so the event needs an encrypted value. Encrypt the value with "
-                "the kimberlite command, or with /v1/complete of your own node.");
+                "this network keeps prices confidential, so the event needs an encrypted value",
+                "Encrypt the value with the kimberlite command, or with /v1/complete of your own node.");
   if (value.number() != number)
     return fail(Reason::BAD_AMOUNT, "encrypted_value.number",
-                concat({"the value must be encrypted for the certificate ", number, ". Encrypt the value again."}));
+                concat({"the value must be encrypted for the certificate ", number}), "Encrypt the value again.");
   if (!is_commitment(value.commitment()))
     return fail(Reason::BAD_AMOUNT, "encrypted_value.commitment",
-                "the commitment must be the canonical encoding of a ristretto255 point. Encrypt the value again.");
+                "the commitment must be the canonical encoding of a ristretto255 point", "Encrypt the value again.");
   if (const std::size_t bytes = static_cast<std::size_t>(amounts) * kEncryptedAmountBytes;
       value.amounts().size() != bytes)
     return fail(Reason::BAD_AMOUNT, "encrypted_value.amounts",
                 concat({"the amounts of this event must have ", std::to_string(bytes), " bytes, but have ",
-                        std::to_string(value.amounts().size()), ". Encrypt the value again."}));
+                        std::to_string(value.amounts().size())}),
+                "Encrypt the value again.");
   TRY(check_box(context, exporting_viewer(context, certificate), "exporter", value.exporter_box(),
                 value.exporter_serial()));
   return check_box(context, viewer_for(context, certificate.importer()), "importer", value.importer_box(),
@@ -102,8 +104,8 @@ Result<void> require_own_commitment(const v1::CertificateRecord& certificate, in
                                     const v1::ConfidentialValue& value) {
   for (int index = 0; index < certificate.received_values_size(); ++index)
     if (index != position && certificate.received_values(index).commitment() == value.commitment())
-      return fail(Reason::BAD_AMOUNT, "encrypted_value.commitment",
-                  "another delivery has the same encrypted value. Encrypt the value again.");
+      return fail(Reason::BAD_AMOUNT, "encrypted_value.commitment", "another delivery has the same encrypted value",
+                  "Encrypt the value again.");
   return {};
 }
 
@@ -145,8 +147,8 @@ Result<void> add_received_value(const Context& context, v1::CertificateRecord& c
   TRY(check_new_value(context, certificate, certificate.number(), value, 1));
   if (certificate.received_values_size() >= kReceivedValuesMax)
     return fail(Reason::RECORD_FULL, "number",
-                concat({"a receipt can have at most ", std::to_string(kReceivedValuesMax - 1),
-                        " supplements. Attach a note about this delivery instead (event cert.note)."}));
+                concat({"a receipt can have at most ", std::to_string(kReceivedValuesMax - 1), " supplements"}),
+                "Attach a note about this delivery instead (event cert.note).");
   if (context.has(RulesFeature::kCorrections))
     TRY(require_own_commitment(certificate, certificate.received_values_size(), value));
   *certificate.add_received_values() = value;

@@ -26,9 +26,8 @@ Result<void> check_opening(const v1::StatsProve& event) {
         Reason::BAD_AMOUNT, "value_cents",
         concat({"a total must be at most ", format_hundredths(kValueMaxCents), " US dollars above or below 0"}));
   if (is_blind(event.blind())) return {};
-  return fail(Reason::BAD_AMOUNT, "blind",
-              "the sum of the blinding factors must be less than the order of the group. Reduce it, or let your own "
-              "node compute it.");
+  return fail(Reason::BAD_AMOUNT, "blind", "the sum of the blinding factors must be less than the order of the group",
+              "Reduce it, or let your own node compute it.");
 }
 
 }  // namespace
@@ -37,7 +36,7 @@ Result<void> apply(Context& context, const v1::KeyViewing& event) {
   TRY(require_participant(context));
   if (!is_viewing_public_key(event.public_key()))
     return fail(Reason::VIEWING_KEY, "public_key",
-                "no value can be encrypted to this key, because it is a weak X25519 key. Create a new viewing key.");
+                "no value can be encrypted to this key, because it is a weak X25519 key", "Create a new viewing key.");
   const std::string& participant = context.signer.party();
   auto record = context.transaction.find<v1::ViewingKeyRecord>(participant).value_or(v1::ViewingKeyRecord());
   if (record.serial() != 0) {
@@ -69,8 +68,8 @@ Result<void> apply(Context& context, const v1::StatsProve& event) {
     v1::TotalRecord total = load_total(context, participant, event.flow(), quarter);
     if (total.proven())
       return fail(Reason::ALREADY_REPORTED, "period",
-                  concat({"the total for ", quarter, " is already proven, and a quarter can be proven only once. ",
-                          "Choose quarters that no earlier proof covers."}));
+                  concat({"the total for ", quarter, " is already proven, and a quarter can be proven only once"}),
+                  "Choose quarters that no earlier proof covers.");
     sum = add_commitments(sum, total.commitment());
     proven.set_entries(proven.entries() + total.entries());
     proven.set_recorded_entries(proven.recorded_entries() + total.recorded_entries());

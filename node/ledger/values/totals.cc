@@ -174,30 +174,30 @@ Result<std::vector<std::string>> provable_quarters(const Context& context, const
   const char* first_field = from_period.empty() ? "period" : "from_period";
   const bool is_last_valid = kind_of_period(period) == PeriodKind::kQuarter;
   if (!is_last_valid || kind_of_period(first) != PeriodKind::kQuarter)
-    return fail(Reason::BAD_DATES, is_last_valid ? first_field : "period",
-                "the period must be a quarter. Write it like 2007Q1.");
+    return fail(Reason::BAD_DATES, is_last_valid ? first_field : "period", "the period must be a quarter",
+                "Write it like 2007Q1.");
   if (first > period)
     return fail(Reason::BAD_DATES, first_field,
-                concat({"the first quarter, ", first, ", is after the last one, ", period, ". Exchange them."}));
+                concat({"the first quarter, ", first, ", is after the last one, ", period}), "Exchange them.");
   // Quarters sort as text. Comparing them first keeps years such as 0000 and 9999 out of the calendar arithmetic.
   const std::string earliest = first_provable_quarter(context, participant);
   if (first < earliest)
     return fail(Reason::BAD_DATES, first_field,
-                concat({participant, " joined the ledger in ", earliest,
-                        ", so no earlier total can be proven. Begin with that quarter or a later one."}));
+                concat({participant, " joined the ledger in ", earliest, ", so no earlier total can be proven"}),
+                "Begin with that quarter or a later one.");
   if (period > quarter_of(day_of(context.now)))
-    return fail(Reason::PERIOD_NOT_ENDED, "period",
-                concat({"the quarter ", period, " has not begun. Name a quarter that has ended."}));
+    return fail(Reason::PERIOD_NOT_ENDED, "period", concat({"the quarter ", period, " has not begun"}),
+                "Name a quarter that has ended.");
   if (const TimeMs closes = closing_time(context, period); context.now < closes)
     return fail(Reason::PERIOD_NOT_ENDED, "period",
-                concat({"the quarter ", period, " accepts late entries until ", format_time(closes),
-                        ". Prove its total after that time."}));
+                concat({"the quarter ", period, " accepts late entries until ", format_time(closes)}),
+                "Prove its total after that time.");
   std::vector<std::string> quarters{first};
   while (quarters.back() != period) {
     if (quarters.size() == kProvenQuartersMax)
       return fail(Reason::BAD_DATES, first_field,
-                  concat({"one proof can cover at most ", std::to_string(kProvenQuartersMax),
-                          " quarters. Choose a later first quarter."}));
+                  concat({"one proof can cover at most ", std::to_string(kProvenQuartersMax), " quarters"}),
+                  "Choose a later first quarter.");
     quarters.push_back(next_quarter(quarters.back()));
   }
   return quarters;

@@ -19,16 +19,15 @@ namespace {
 Result<void> check_write_off_id(const Context& context, const std::string& id) {
   // Offices number their entries independently, so each participant needs ids of its own.
   if (const std::string prefix = concat({context.signer.party(), "-"}); !id.starts_with(prefix))
-    return fail(
-        Reason::WRONG_PARTY, "id",
-        concat({"the id of a write-off must begin with your participant's code. Write it as ", prefix, id, "."}));
+    return fail(Reason::WRONG_PARTY, "id", "the id of a write-off must begin with your participant's code",
+                concat({"Write it as ", prefix, id, "."}));
   const auto earlier = context.transaction.find<v1::WriteOffRecord>(id);
   if (!earlier) return {};
-  return fail(Reason::EXISTS_ALREADY, "id",
-              concat({"the write-off ", id,
-                      earlier->cancelled() ? " was entered and then undone. To enter it again"
-                                           : " is already on the ledger. If this is a further one",
-                      ", give it another id."}));
+  return fail(
+      Reason::EXISTS_ALREADY, "id",
+      concat(
+          {"the write-off ", id, earlier->cancelled() ? " was entered and then undone" : " is already on the ledger"}),
+      concat({earlier->cancelled() ? "To enter it again" : "If this is a further one", ", give it another id."}));
 }
 
 /// A trader whose keys have all ended can still have stock to write off.
@@ -43,26 +42,27 @@ Result<void> check_write_off_kind(const Context& context, const v1::StockWriteOf
   if (event.kind() != v1::WRITE_OFF_KIND_NEVER_THERE) return {};
   for (const v1::Source& source : event.sources())
     if (!context.transaction.contains(key_of<v1::LotRecord>(source.number())))
-      return fail(Reason::FIELD_OUT_OF_RANGE, "kind",
-                  concat({"only declared stock can be written off as never there, but ", source.number(),
-                          " is an import. If its weight is wrong, change the receipt (event correct.receipt). ",
-                          "If your opening stock also includes the goods, name that lot as the source."}));
+      return fail(
+          Reason::FIELD_OUT_OF_RANGE, "kind",
+          concat({"only declared stock can be written off as never there, but ", source.number(), " is an import"}),
+          "If its weight is wrong, change the receipt" + by_correction("correct.receipt") +
+              ". If your opening stock also includes the goods, name that lot as the source.");
   return {};
 }
 
 /// Takes the carats from their sources, and returns the origins of the goods.
 Result<OriginSet> take_written_off(Context& context, const v1::StockWriteOff& event) {
   if (event.sources().empty())
-    return fail(Reason::MISSING_FIELD, "sources",
-                "a write-off needs the lots that the goods came from. Name them, or let your client take the oldest "
-                "(allocated).");
+    return fail(Reason::MISSING_FIELD, "sources", "a write-off needs the lots that the goods came from",
+                "Name them, or let your client take the oldest (allocated).");
   TRY_ASSIGN(OriginSet taken, draw_sources(context, event.sources(), event.weight_centicarats(), StockUse::kWriteOff));
   OriginSet declared = listed_origins(event);
   if (declared.empty()) return taken;
   if (taken.without(declared).empty()) return declared;
   return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
               concat({"the list of origins (", declared.to_string(), ") must include the origins of the sources (",
-                      taken.to_string(), "). Correct the list or the sources, or omit the list."}));
+                      taken.to_string(), ")"}),
+              "Correct the list or the sources, or omit the list.");
 }
 
 }  // namespace

@@ -110,8 +110,8 @@ Error Connection::handshake_error(const error_code& error) const {
     return Error{Reason::UNKNOWN_KEY, "",
                  "the peer presented node key " + pinned_.seen->hex() +
                      (pinned_.allowed.size() == 1 ? " instead of the expected key " + pinned_.allowed[0].hex()
-                                                  : ", which is not the key of any known peer") +
-                     ". Check the peer's address, and ask its operator whether its node key has changed."};
+                                                  : ", which is not the key of any known peer"),
+                 "Check the peer's address, and ask its operator whether its node key has changed."};
   }
   return Error{Reason::UNAVAILABLE, "", "the TLS handshake failed: " + error.message()};
 }
@@ -120,10 +120,10 @@ void Connection::on_secured() {
   if (closed_) return;
   const auto protocol = agreed_protocol(stream_.native_handle());
   if (!protocol)
-    return close(Error{Reason::MALFORMED, "",
-                       "the peer does not support the protocol " + std::string(kProtocolNames.front()) +
-                           ". Check that its address is the peer port of a Kimberlite node."},
-                 Fault::kPeer);
+    return close(
+        Error{Reason::MALFORMED, "", "the peer does not support the protocol " + std::string(kProtocolNames.front()),
+              "Check that its address is the peer port of a Kimberlite node."},
+        Fault::kPeer);
   protocol_ = *protocol;
   const auto hello = owner_.secured(*this);
   if (!hello) return close(hello.error(), Fault::kPeer);

@@ -58,9 +58,8 @@ Network::~Network() {
 Result<void> Network::listen() {
   TRY_ASSIGN(const auto address, parse_host_port(options_.listen, "listen"));
   const auto refuse = [&](const error_code& error) {
-    return fail(Reason::BAD_CONFIGURATION, "listen",
-                "cannot listen on " + options_.listen + ": " + error.message() +
-                    ". Check the setting listen.peer, and that no other process uses the port.");
+    return fail(Reason::BAD_CONFIGURATION, "listen", "cannot listen on " + options_.listen + ": " + error.message(),
+                "Check the setting listen.peer, and that no other process uses the port.");
   };
   error_code error;
   const auto found =

@@ -61,13 +61,13 @@ Result<ActivityPage> search_activity(Session& session, const ActivityFilter& fil
   if (filter.older_than != 0) {
     TRY_ASSIGN(const auto at, session.store.number("SELECT at_ms FROM activity WHERE id = ?", {filter.older_than}));
     if (at == 0)
-      return fail(Reason::NOT_FOUND, "older_than",
-                  "the log has no entry with this id. Search again from the first page.");
+      return fail(Reason::NOT_FOUND, "older_than", "the log has no entry with this id",
+                  "Search again from the first page.");
     end = std::min(end, {at, filter.older_than});
   }
   const std::string words = search_key(filter.text);
   if (words.empty() && !filter.text.empty())
-    return fail(Reason::BAD_REQUEST, "text", "the search needs a letter or a digit. Enter a name or a number.");
+    return fail(Reason::BAD_REQUEST, "text", "the search needs a letter or a digit", "Enter a name or a number.");
   ActivityPage page;
   std::int64_t scanned = 0;
   std::int64_t last_id = 0;

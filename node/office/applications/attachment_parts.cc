@@ -63,8 +63,8 @@ Result<void> check_disk_reserve(Store& notes) {
   std::error_code unknown;
   const auto space = std::filesystem::space(path.value_or(""), unknown);
   if (unknown || std::cmp_greater_equal(space.available, kDiskReserveBytes)) return {};
-  return fail(Reason::RECORD_FULL, "attachments",
-              "this node's disk is nearly full, so it accepts no attachments. Ask your office to free some space.");
+  return fail(Reason::RECORD_FULL, "attachments", "this node's disk is nearly full, so it accepts no attachments",
+              "Ask your office to free some space.");
 }
 
 }  // namespace
@@ -90,8 +90,8 @@ Result<std::int64_t> store_part(Session& session, const Attachment& file, std::i
   };
   TRY_ASSIGN(const auto stored, with_parts<std::int64_t>(session, true, append));
   if (!is_discarded) return stored;
-  return fail(Reason::BAD_REQUEST, "sha256",
-              "the uploaded parts do not have the digest that was given for the file. Upload the file again.");
+  return fail(Reason::BAD_REQUEST, "sha256", "the uploaded parts do not have the digest that was given for the file",
+              "Upload the file again.");
 }
 
 Result<std::optional<std::string>> find_part(Session& session, const Attachment& file, std::int64_t part) {

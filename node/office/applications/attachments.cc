@@ -34,21 +34,21 @@ boost::json::object logged_attachment(const Attachment& file) {
 Result<void> check_room_for_upload(Session& session, const Attachment& file) {
   if (file.size > kAttachmentBytesMax)
     return fail(Reason::RECORD_FULL, "size",
-                "a file may have at most " + std::to_string(kAttachmentBytesMax >> 20) +
-                    " MiB. Scan it at a lower resolution, or split it.");
+                "a file may have at most " + std::to_string(kAttachmentBytesMax >> 20) + " MiB",
+                "Scan it at a lower resolution, or split it.");
   const std::string sum_others = "SELECT sum(size) FROM attachments WHERE id != ?";
   TRY_ASSIGN(const auto today, session.store.number(sum_others + " AND trader = ? AND created_ms > ?",
                                                     {file.id, session.user.code, session.now.value - kDayMs}));
   if (today + file.size > kUploadBytesPerDayMax)
     return fail(Reason::RECORD_FULL, "uploads",
-                "you can upload at most " + std::to_string(kUploadBytesPerDayMax >> 20) +
-                    " MiB in 24 hours. Try again tomorrow.");
+                "you can upload at most " + std::to_string(kUploadBytesPerDayMax >> 20) + " MiB in 24 hours",
+                "Try again tomorrow.");
   TRY_ASSIGN(const auto all, session.store.number(sum_others, {file.id}));
   if (all + file.size <= kAttachmentBytesPerNodeMax) return {};
   return fail(Reason::RECORD_FULL, "attachments",
               "this node keeps at most " + std::to_string(kAttachmentBytesPerNodeMax >> 30) +
-                  " GiB of attachments, and cannot store this file. Ask your office to shorten its retention "
-                  "period, or send it the file in another way.");
+                  " GiB of attachments, and cannot store this file",
+              "Ask your office to shorten its retention period, or send it the file in another way.");
 }
 
 Result<void> log_attachment_download(Session& session, const OwnedAttachment& owned, std::int64_t application,
@@ -67,9 +67,8 @@ Result<void> log_attachment_download(Session& session, const OwnedAttachment& ow
 }
 
 std::unexpected<Error> no_such_part(const Attachment& file) {
-  return fail(
-      Reason::BAD_REQUEST, "part",
-      "the parts of this file are numbered from 1 to " + std::to_string(file.parts()) + ". Correct the number.");
+  return fail(Reason::BAD_REQUEST, "part",
+              "the parts of this file are numbered from 1 to " + std::to_string(file.parts()), "Correct the number.");
 }
 
 }  // namespace
@@ -96,9 +95,8 @@ Result<Upload> continue_upload(Session& session, const std::string& id, std::int
   if (part > file.parts()) return no_such_part(file);
   const std::int64_t expected = std::min(kAttachmentPartBytes, file.size - (part - 1) * kAttachmentPartBytes);
   if (std::cmp_not_equal(bytes.size(), expected))
-    return fail(Reason::BAD_REQUEST, "data",
-                "this part must have " + std::to_string(expected) + " bytes. Split the file every " +
-                    std::to_string(kAttachmentPartBytes) + " bytes.");
+    return fail(Reason::BAD_REQUEST, "data", "this part must have " + std::to_string(expected) + " bytes",
+                "Split the file every " + std::to_string(kAttachmentPartBytes) + " bytes.");
   TRY_ASSIGN(const auto stored, store_part(session, file, part, bytes));
   return Upload{id, stored};
 }
@@ -106,9 +104,9 @@ Result<Upload> continue_upload(Session& session, const std::string& id, std::int
 Result<Attachment> load_own_attachment(Session& session, const std::string& id) {
   TRY_ASSIGN(auto found, find_attachment(session.store, "id = ? AND trader = ?", {id, session.user.code}));
   if (found && session.user.is_trader()) return std::move(found->file);
-  return fail(Reason::NOT_FOUND, "id",
-              "the office has no such file from you. A file that is not submitted is removed after " +
-                  std::to_string(kUnusedAttachmentMs / kDayMs) + " days. Attach it again.");
+  return fail(Reason::NOT_FOUND, "id", "the office has no such file from you",
+              "A file that is not submitted is removed after " + std::to_string(kUnusedAttachmentMs / kDayMs) +
+                  " days. Attach it again.");
 }
 
 Result<std::string> download_part(Session& session, const std::string& id, std::int64_t part) {
@@ -117,13 +115,12 @@ Result<std::string> download_part(Session& session, const std::string& id, std::
              session.store.number("SELECT max(application) FROM application_attachments WHERE attachment = ?", {id}));
   const User& user = session.user;
   if (!found || application == 0 || !(user.is_officer() || (user.is_trader() && found->trader == user.code)))
-    return fail(Reason::NOT_FOUND, "id", "no application that you can see has this file. Reload the application.");
+    return fail(Reason::NOT_FOUND, "id", "no application that you can see has this file", "Reload the application.");
   if (part > found->file.parts()) return no_such_part(found->file);
   TRY_ASSIGN(auto data, find_part(session, found->file, part));
   if (!data)
-    return fail(Reason::NOT_FOUND, "part",
-                "this node has lost the file. Ask the applicant to upload it again, or the node's operator to restore "
-                "the notes from a backup.");
+    return fail(Reason::NOT_FOUND, "part", "this node has lost the file",
+                "Ask the applicant to upload it again, or the node's operator to restore the notes from a backup.");
   TRY(log_attachment_download(session, *found, application, part));
   return *std::move(data);
 }

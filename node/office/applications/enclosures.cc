@@ -38,17 +38,17 @@ Result<void> check_attached_files(Session& session, const std::vector<AttachedFi
   if (bytes > kAttachmentBytesPerApplicationMax)
     return fail(Reason::RECORD_FULL, "attachments",
                 "the files of one application may have at most " +
-                    std::to_string(kAttachmentBytesPerApplicationMax >> 20) +
-                    " MiB together. Remove one, or scan them at a lower resolution.");
+                    std::to_string(kAttachmentBytesPerApplicationMax >> 20) + " MiB together",
+                "Remove one, or scan them at a lower resolution.");
   std::set<std::string> seen;
   for (const auto& [kind, file] : attachments) {
     const std::string field = "attachments[" + std::to_string(seen.size()) + "].id";
     if (!seen.insert(file.id).second)
-      return fail(Reason::BAD_REQUEST, field, "the file " + file.name + " is attached twice. Remove one entry.");
+      return fail(Reason::BAD_REQUEST, field, "the file " + file.name + " is attached twice", "Remove one entry.");
     TRY_ASSIGN(const auto stored, count_stored_parts(session, file));
     if (stored != file.parts())
-      return fail(Reason::WRONG_STATE, field,
-                  "the office does not have all of the file " + file.name + ". Attach it again, or remove it.");
+      return fail(Reason::WRONG_STATE, field, "the office does not have all of the file " + file.name,
+                  "Attach it again, or remove it.");
   }
   return {};
 }

@@ -33,8 +33,8 @@ Result<void> record_inspection(Session& session, const Application& decided, con
   if (!decided.number.empty() && inspection.finding.empty() &&
       (inspection.weight.value == 0 || inspection.parcels == 0))
     return fail(Reason::MISSING_FIELD, "inspection.finding",
-                "an inspection needs the measured weight and the counted parcels. Enter both, or explain in the "
-                "finding why they were not checked.");
+                "an inspection needs the measured weight and the counted parcels",
+                "Enter both, or explain in the finding why they were not checked.");
   TRY_ASSIGN(const auto recorded, list_inspections(session, decided));
   const auto own = std::ranges::find_if(recorded, [&](const RecordedInspection& one) {
     return !one.is_earlier && one.officer_key == session.user.public_key;

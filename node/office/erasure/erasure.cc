@@ -146,9 +146,8 @@ struct ErasurePlan {
 Result<ErasureEffect> remove_party(Session& session, const Party& party, const ErasurePlan& plan) {
   const PartyDetails& details = plan.details;
   if (party.kind == party_kind::kForeign && details.own.empty())
-    return fail(Reason::NOT_FOUND, "subject",
-                "no certificate or application has a consignee or consignor of this name. Type the whole name, as a "
-                "certificate shows it.");
+    return fail(Reason::NOT_FOUND, "subject", "no certificate or application has a consignee or consignor of this name",
+                "Type the whole name, as a certificate shows it.");
   const Mentions mentions(details.own, details.others);
   Activity activity = erasure_entry(party);
   if (plan.expected.texts > 0) activity.after = logged_mentions(plan.expected);
@@ -176,20 +175,21 @@ Result<ErasureEffect> remove_party(Session& session, const Party& party, const E
 Result<void> check_erasable(Session& session, const Party& party) {
   if (!session.is_ledger_current)
     return fail(Reason::UNAVAILABLE, "node",
-                "this node may be behind the network, so it cannot tell which keys are valid. Try again when the node "
-                "is ready.");
+                "this node may be behind the network, so it cannot tell which keys are valid",
+                "Try again when the node is ready.");
   TRY_ASSIGN(const auto obstacles, obstacles_to_erasure(session, party));
   if (obstacles.has_valid_key)
-    return fail(Reason::WRONG_STATE, "subject",
-                "a company or person with a valid key cannot be erased. Revoke all their keys first.");
+    return fail(Reason::WRONG_STATE, "subject", "a company or person with a valid key cannot be erased",
+                "Revoke all their keys first.");
   if (!obstacles.discrepancies.empty())
-    return fail(Reason::WRONG_STATE, "subject",
-                "this company has reported a discrepancy in " + *obstacles.discrepancies.begin() +
-                    " that is still open. Ask an officer to respond to it first.");
+    return fail(
+        Reason::WRONG_STATE, "subject",
+        "this company has reported a discrepancy in " + *obstacles.discrepancies.begin() + " that is still open",
+        "Ask an officer to respond to it first.");
   if (obstacles.applications.empty()) return {};
   return fail(Reason::WRONG_STATE, "subject",
-              "application " + *obstacles.applications.begin() +
-                  " names this company and is still open. Ask an officer to decide it first.");
+              "application " + *obstacles.applications.begin() + " names this company and is still open",
+              "Ask an officer to decide it first.");
 }
 
 // The review runs the erasure and undoes it, so that the two cannot disagree.
@@ -239,8 +239,8 @@ Result<void> erase_party(Session& session, const Party& party, const std::string
   // One administrator could otherwise give a person any words as a name, and so remove them from others' texts.
   if (effect.mentions.has_self_entered)
     return fail(Reason::WRONG_STATE, "subject",
-                "other records mention a name or address that you entered, so you cannot erase it yourself. Ask "
-                "another administrator or the holder of the root key.");
+                "other records mention a name or address that you entered, so you cannot erase it yourself",
+                "Ask another administrator or the holder of the root key.");
   plan.expected = effect.mentions;
   return carry_out_erasure(session, party, plan);
 }

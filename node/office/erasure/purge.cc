@@ -46,7 +46,7 @@ Result<void> empty_write_ahead_log(Store& store) {
   TRY_ASSIGN(const auto is_blocked, store.number("PRAGMA wal_checkpoint(TRUNCATE)"));
   if (is_blocked == 0) return {};
   return fail(Reason::STORE_IO, std::string(file_name(store.kind())),
-              "another program, such as a backup, is reading the file. Let it finish.");
+              "another program, such as a backup, is reading the file", "Let it finish.");
 }
 
 /// Chooses as SQLite does: https://sqlite.org/tempfiles.html#temporary_file_storage_locations
@@ -63,8 +63,8 @@ std::filesystem::path sqlite_temporary_folder() {
 Result<void> check_room_for_rewrite(const Store& store, const std::filesystem::path& folder, std::uintmax_t needed) {
   if (std::error_code ignored; std::filesystem::space(folder, ignored).available >= needed) return {};
   return fail(Reason::STORE_IO, std::string(file_name(store.kind())),
-              "rewriting the file needs " + std::to_string(needed) + " free bytes in " + folder.string() +
-                  ". Free some disk space.");
+              "rewriting the file needs " + std::to_string(needed) + " free bytes in " + folder.string(),
+              "Free some disk space.");
 }
 
 // Overwriting deleted rows is not enough: earlier releases did not, and SQLite leaves copies when it moves rows.

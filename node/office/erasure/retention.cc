@@ -145,8 +145,8 @@ Result<void> apply_retention(Session& session) {
   if (session.retention_years == 0) return {};
   if (!session.is_ledger_current)
     return fail(Reason::UNAVAILABLE, "node",
-                "this node may be behind the network, so it cannot tell which certificates are open. Wait until the "
-                "node is ready.");
+                "this node may be behind the network, so it cannot tell which certificates are open",
+                "Wait until the node is ready.");
   const std::int64_t cutoff_ms =
       session.now.value / kRetentionStepMs * kRetentionStepMs - session.retention_years * kRetentionYearMs;
   TRY_ASSIGN(auto kept, open_or_recent_trade(session, cutoff_ms));

@@ -49,8 +49,8 @@ Result<void> save_corrected_party(Session& session, const std::string& number, c
   TRY_ASSIGN(const auto certificate, is_late_record ? Result<v1::CertificateRecord>(correction->after().certificate())
                                                     : certificate_to_name(session, number));
   if (!correction || correction->after().certificate().number() != number)
-    return fail(Reason::NOT_FOUND, "correction",
-                number + " has no correction with this id. Give an id such as " + number + "-C1, or omit it.");
+    return fail(Reason::NOT_FOUND, "correction", number + " has no correction with this id",
+                "Give an id such as " + number + "-C1, or omit it.");
   if (correction->state() == v1::CORRECTION_STATE_APPLIED) {
     if (names_other_party(session, correction->after().certificate(), certificate)) return {};
     return save_name(session, number, NamedCompany::kForeign, party, correction->cause());

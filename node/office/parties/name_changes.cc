@@ -71,13 +71,13 @@ Result<void> detach_replacement(Session& session, const v1::CertificateRecord& l
 Result<void> check_name_change(Store& store, const std::string& number, const std::optional<std::string>& reason) {
   if (reason && reason->empty())
     return fail(Reason::MISSING_FIELD, "reason",
-                number + " already has a name or address, which can change only with a reason. Enter the reason.");
+                number + " already has a name or address, which can change only with a reason", "Enter the reason.");
   TRY_ASSIGN(const auto count, store.number("SELECT count(*) FROM activity WHERE subject = ? AND action IN (?, ?)",
                                             {number, kForeignChanged.action, kOwnChanged.action}));
   if (count < kNameChangesMax) return {};
   return fail(Reason::RECORD_FULL, "number",
-              "the names on one certificate can be changed at most " + std::to_string(kNameChangesMax) +
-                  " times. Add a note to the certificate instead.");
+              "the names on one certificate can be changed at most " + std::to_string(kNameChangesMax) + " times",
+              "Add a note to the certificate instead.");
 }
 
 }  // namespace
@@ -87,7 +87,7 @@ Result<v1::CertificateRecord> certificate_to_name(const Session& session, const 
   auto certificate = find_certificate(session, number);
   if (!certificate || !is_own_certificate(session, number))
     return fail(Reason::UNKNOWN_CERTIFICATE, "number",
-                number + " is not on the ledger as an export or import of your participant. Check the number.");
+                number + " is not on the ledger as an export or import of your participant", "Check the number.");
   return *std::move(certificate);
 }
 

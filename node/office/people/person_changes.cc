@@ -61,19 +61,19 @@ Result<void> may_change(const User& user, const RosterEntry& entry, PersonField 
   const bool is_own = holds_key(entry, user.public_key);
   if (person.id == 0 && (is_own || manages(user, person) || (user.administers() && person.trader().empty()))) return {};
   if (!manages(user, person) && (is_name || !is_own))
-    return fail(Reason::NOT_A_PARTICIPANT, field_name, "your key cannot change this. Ask " + manager_of(person) + ".");
+    return fail(Reason::NOT_A_PARTICIPANT, field_name, "your key cannot change this",
+                "Ask " + manager_of(person) + ".");
   if (person.is_erased())
-    return fail(Reason::WRONG_STATE, field_name,
-                "this person's details have been erased. Invite them as a new person.");
+    return fail(Reason::WRONG_STATE, field_name, "this person's details have been erased",
+                "Invite them as a new person.");
   if (is_being_enrolled(entry))
     return fail(Reason::WRONG_STATE, field_name,
-                "a person's details cannot change while an invitation or approval is waiting. Cancel or decline it, "
-                "and invite the person again.");
+                "a person's details cannot change while an invitation or approval is waiting",
+                "Cancel or decline it, and invite the person again.");
   const bool has_left = entry.status() == KeyStatus::kRemoved || entry.status() == KeyStatus::kExpired;
   if (is_name && has_left && !user.is_root)
-    return fail(Reason::WRONG_STATE, field_name,
-                "this person has left, and what they signed keeps their name. To correct it, ask the holder of the "
-                "root key.");
+    return fail(Reason::WRONG_STATE, field_name, "this person has left, and what they signed keeps their name",
+                "To correct it, ask the holder of the root key.");
   return {};
 }
 
@@ -89,10 +89,9 @@ Result<bool> check_namesakes(Session& session, const Person& person, const std::
     // The ledger counts all keys with one administrator's code as one person.
     if (person.kind == person_kind::kAdministrator && other.has_post_of(person)) continue;
     if (other.kind == person.kind)
-      return fail(Reason::EXISTS_ALREADY, field,
-                  "another " + person.kind +
-                      " already has this name. If these are two people, add a middle name or a job title. Otherwise, "
-                      "use the entry that is already in the list of people.");
+      return fail(Reason::EXISTS_ALREADY, field, "another " + person.kind + " already has this name",
+                  "If these are two people, add a middle name or a job title. Otherwise, use the entry that is already "
+                  "in the list of people.");
     is_shared = true;
   }
   return is_shared;
@@ -100,7 +99,7 @@ Result<bool> check_namesakes(Session& session, const Person& person, const std::
 
 Result<void> change_person(Session& session, const Person& details) {
   TRY_ASSIGN(const auto stored, find_person(session.store, details.id));
-  if (!stored) return fail(Reason::NOT_FOUND, "id", "no person has this id. Reload the list of people.");
+  if (!stored) return fail(Reason::NOT_FOUND, "id", "no person has this id", "Reload the list of people.");
   TRY_ASSIGN(const auto roster, read_roster(session, stored->trader()));
   const RosterEntry& entry =
       *std::ranges::find_if(roster.entries, [&](const RosterEntry& one) { return one.person.id == details.id; });
@@ -136,8 +135,8 @@ Result<void> name_key(Session& session, const std::string& public_key, const Per
   auto person = key ? unnamed_holder(session, *key) : std::nullopt;
   if (!person)
     return fail(Reason::UNKNOWN_KEY, "public_key",
-                "this is not the key of an office, an administrator or a trader of " + session.participant +
-                    ". Choose a key from the list of people.");
+                "this is not the key of an office, an administrator or a trader of " + session.participant,
+                "Choose a key from the list of people.");
   person->name = details.name;
   person->email = details.email;
   TRY_ASSIGN(const auto roster, read_roster(session, person->trader()));
@@ -146,13 +145,12 @@ Result<void> name_key(Session& session, const std::string& public_key, const Per
   TRY_ASSIGN(const auto same, find_same_person(session.store, *person));
   if (same != 0 && same == entry.person.id) return {};
   if (entry.person.id != 0)
-    return fail(Reason::EXISTS_ALREADY, "public_key", "this key already has a person. Reload the list of people.");
+    return fail(Reason::EXISTS_ALREADY, "public_key", "this key already has a person", "Reload the list of people.");
   TRY(may_change(session.user, entry, PersonField::kName));
   // Officers and employees share a code, so one could otherwise take over a colleague's record.
   if (same != 0 && person->kind != person_kind::kAdministrator && !manages(session.user, *person))
-    return fail(
-        Reason::EXISTS_ALREADY, "name",
-        "a person with this name and address is already listed. Ask " + manager_of(*person) + " to add this key.");
+    return fail(Reason::EXISTS_ALREADY, "name", "a person with this name and address is already listed",
+                "Ask " + manager_of(*person) + " to add this key.");
   person->id = same;
   TRY_ASSIGN(const bool is_name_shared, check_namesakes(session, *person, "name"));
   if (is_name_shared) TRY(notify_administrators(session, Notice::Kind::kStaffChanged));

@@ -32,8 +32,8 @@ Result<Letterhead> letterhead_of(Session& session, const std::string& office) {
 
 Result<void> save_letterhead(Session& session, const Letterhead& letterhead) {
   if (!session.user.is_officer() || session.user.is_root)
-    return fail(Reason::NOT_A_PARTICIPANT, "key",
-                "only an office can change its own name and address. Sign in with a key of that office.");
+    return fail(Reason::NOT_A_PARTICIPANT, "key", "only an office can change its own name and address",
+                "Sign in with a key of that office.");
   const std::string& office = session.user.code;
   TRY_ASSIGN(const auto earlier, stored_letterhead(session.store, office));
   TRY(session.store.execute("REPLACE INTO letterheads VALUES (?, ?, ?)",

@@ -21,7 +21,7 @@ constexpr std::array kStatesWithOriginal{v1::CERTIFICATE_STATE_ISSUED, v1::CERTI
 Result<v1::CertificateRecord> find_export_to_print(const Session& session, const std::string& number) {
   const auto found = find_certificate(session, number);
   if (found && found->exporter() == session.participant && is_own_certificate(session, number)) return *found;
-  return fail(Reason::UNKNOWN_CERTIFICATE, "number", "none of your exports has this number. Check the number.");
+  return fail(Reason::UNKNOWN_CERTIFICATE, "number", "none of your exports has this number", "Check the number.");
 }
 
 bool may_travel_on_original(const Session& session, const v1::CertificateRecord& certificate) {
@@ -33,18 +33,18 @@ bool may_travel_on_original(const Session& session, const v1::CertificateRecord&
 Result<void> check_original(const Session& session, const v1::CertificateRecord& certificate,
                             const PrintStatus& status) {
   if (!certificate.printed_number().empty())
-    return fail(Reason::WRONG_STATE, "state", "this certificate was issued on paper. Use that original.");
+    return fail(Reason::WRONG_STATE, "state", "this certificate was issued on paper", "Use that original.");
   if (!session.user.is_officer() || session.user.code != certificate.issuing_body())
     return fail(Reason::NOT_A_PARTICIPANT, "office",
-                "only the issuing office, " + certificate.issuing_body() + ", can print the original. Print a copy.");
+                "only the issuing office, " + certificate.issuing_body() + ", can print the original", "Print a copy.");
   if (!may_travel_on_original(session, certificate))
-    return fail(Reason::WRONG_STATE, "state", "no goods may travel on this certificate now. Print a copy.");
+    return fail(Reason::WRONG_STATE, "state", "no goods may travel on this certificate now", "Print a copy.");
   if (status.exporter.name.empty() || status.importer.name.empty())
-    return fail(Reason::MISSING_FIELD, "companies",
-                "an original must name the exporter and the consignee. Enter both names first.");
+    return fail(Reason::MISSING_FIELD, "companies", "an original must name the exporter and the consignee",
+                "Enter both names first.");
   if (status.authority.name.empty())
-    return fail(Reason::MISSING_FIELD, "authority",
-                "an original must name the issuing authority. Enter its name first.");
+    return fail(Reason::MISSING_FIELD, "authority", "an original must name the issuing authority",
+                "Enter its name first.");
   return {};
 }
 
@@ -80,19 +80,18 @@ Result<PrintStatus> record_print(Session& session, const PrintRequest& request) 
   if (status.obstacle) return std::unexpected(*status.obstacle);
   if (!session.is_ledger_current)
     return fail(Reason::UNAVAILABLE, "node",
-                "this node may be behind the network, so it cannot tell whether the certificate is still valid. Try "
-                "again when the node is ready.");
+                "this node may be behind the network, so it cannot tell whether the certificate is still valid",
+                "Try again when the node is ready.");
   if (request.revision != std::int64_t{guidance::printed_revision(certificate)})
-    return fail(Reason::WRONG_STATE, "revision", "only the current revision can be printed. Reload the page.");
+    return fail(Reason::WRONG_STATE, "revision", "only the current revision can be printed", "Reload the page.");
   if (status.is_retry) return status;
   if (status.needs_reason && request.reason.empty())
-    return fail(Reason::MISSING_FIELD, "reason",
-                "the original of " + request.number +
-                    " has already been printed. To print it again, reload the page and enter a reason.");
+    return fail(Reason::MISSING_FIELD, "reason", "the original of " + request.number + " has already been printed",
+                "To print it again, reload the page and enter a reason.");
   if (status.count >= kOriginalsPerCertificateMax)
     return fail(Reason::RECORD_FULL, "number",
-                "a certificate can have at most " + std::to_string(kOriginalsPerCertificateMax) +
-                    " originals. Use the latest one, or print a copy.");
+                "a certificate can have at most " + std::to_string(kOriginalsPerCertificateMax) + " originals",
+                "Use the latest one, or print a copy.");
   ++status.count;
   TRY(session.store.execute("INSERT INTO original_prints VALUES (?, ?, ?, ?, ?)",
                             {request.number, status.count, request.revision, session.now.value, request.request_id}));

@@ -33,7 +33,8 @@ Response to_json(const ActivityEntry& entry) {
 Result<TimeMs> start_of_filter_day(const RequestFields& fields, const std::string& name) {
   TRY_ASSIGN(const auto text, fields.string(name));
   const auto day = parse_date(text);
-  if (!day) return fail(Reason::BAD_REQUEST, name, "expected a date such as 2027-01-31. Correct it, or leave it out.");
+  if (!day)
+    return fail(Reason::BAD_REQUEST, name, "expected a date such as 2027-01-31", "Correct it, or leave it out.");
   return TimeMs{*day * kDayMs};
 }
 
@@ -47,11 +48,11 @@ Result<ActivityFilter> read_activity_filter(const RequestFields& fields) {
     filter.until.value += kDayMs;
   }
   if (filter.until <= filter.from)
-    return fail(Reason::BAD_REQUEST, "to", "the last day must not be before the first day. Swap the dates.");
+    return fail(Reason::BAD_REQUEST, "to", "the last day must not be before the first day", "Swap the dates.");
   TRY_ASSIGN(const auto id, fields.string("older_than"));
   if (fields.has("older_than") && (!absl::SimpleAtoi(id, &filter.older_than) || filter.older_than < 1))
-    return fail(Reason::BAD_REQUEST, "older_than",
-                "expected an entry's id. Use the field `next` of the previous page.");
+    return fail(Reason::BAD_REQUEST, "older_than", "expected an entry's id",
+                "Use the field `next` of the previous page.");
   return filter;
 }
 

@@ -40,7 +40,7 @@ Response get_applications(Session& session, const RequestFields& fields) {
   ApplicationFilter filter;
   TRY_ASSIGN(const auto id, fields.string("id"));
   if (fields.has("id") && (!absl::SimpleAtoi(id, &filter.id) || filter.id < 1))
-    return fail(Reason::BAD_REQUEST, "id", "an application's id is a whole number from 1. Check the address.");
+    return fail(Reason::BAD_REQUEST, "id", "an application's id is a whole number from 1", "Check the address.");
   if (fields.has("state")) {
     TRY_ASSIGN(filter.state, fields.code("state", is_application_state,
                                          "submitted, changes_needed, approved, rejected or withdrawn"));

@@ -22,8 +22,8 @@ Result<Upload> post_upload_start(Session& session, const RequestFields& fields) 
   Attachment file;
   TRY_ASSIGN(file.name, fields.required_text("name", kNameRule));
   if (file.name.find_first_of("/\\") != std::string::npos || file.name.starts_with('.'))
-    return fail(Reason::BAD_REQUEST, "name",
-                "a file's name must not contain a slash or begin with a dot. Rename the file.");
+    return fail(Reason::BAD_REQUEST, "name", "a file's name must not contain a slash or begin with a dot",
+                "Rename the file.");
   TRY_ASSIGN(file.size, fields.id("size"));
   TRY_ASSIGN(file.sha256, fields.hex("sha256", Digest::kSize));
   return begin_upload(session, std::move(file));
@@ -35,7 +35,7 @@ Result<Upload> post_upload_part(Session& session, const RequestFields& fields) {
   TRY_ASSIGN(const auto data, fields.string("data"));
   const auto bytes = from_base64(data);
   if (bytes) return continue_upload(session, id, part, *bytes);
-  return fail(Reason::BAD_REQUEST, "data", "this field must be in padded base64, without line breaks. Correct it.");
+  return fail(Reason::BAD_REQUEST, "data", "this field must be in padded base64, without line breaks", "Correct it.");
 }
 
 Response post_download_part(Session& session, const RequestFields& fields) {

@@ -63,13 +63,13 @@ Result<Party> party_to_erase(Session& session, const RequestFields& fields) {
   TRY_ASSIGN(const auto subject, fields.required_text("subject", kNameRule));
   // An empty search key would match every record that has no name.
   if (search_key(subject).empty())
-    return fail(Reason::FIELD_OUT_OF_RANGE, "subject", "a name must have a letter or a digit. Type the whole name.");
+    return fail(Reason::FIELD_OUT_OF_RANGE, "subject", "a name must have a letter or a digit", "Type the whole name.");
   if (kind == party_kind::kForeign) return Party{kind, subject};
   TRY_ASSIGN(const auto parties, known_parties(session));
   for (const Party& party : parties)
     if (party.kind == kind && party.subject == subject) return party;
   return fail(Reason::NOT_FOUND, "subject",
-              "the office has no details of this company or person, or they have been erased. Reload the list.");
+              "the office has no details of this company or person, or they have been erased", "Reload the list.");
 }
 
 // This is a POST, because proxies log the addresses of requests and the subject can be a name.
@@ -103,8 +103,8 @@ Response post_erasure(Session& session, const RequestFields& fields) {
   const auto left = party ? review_erasure(session, *party) : std::unexpected(party.error());
   if (left)
     return fail(Reason::WRONG_STATE, "request_id",
-                "this request has already erased a company or person, so nothing more was erased. Reload the page, and "
-                "review the erasure again.");
+                "this request has already erased a company or person, so nothing more was erased",
+                "Reload the page, and review the erasure again.");
   if (left.error().reason != Reason::NOT_FOUND) return std::unexpected(left.error());
   return get_erasures(session, fields);
 }

@@ -37,8 +37,8 @@ Result<NewInvitation> invite_as_requested(Session& session, const RequestFields&
   } else if (kind.empty() || kind == person_kind::kTrader) {
     TRY_ASSIGN(wanted.trader, fields.trader());
   } else {
-    return fail(Reason::BAD_REQUEST, "kind",
-                "the kind must be officer or trader. Register other keys with the participant's root key.");
+    return fail(Reason::BAD_REQUEST, "kind", "the kind must be officer or trader",
+                "Register other keys with the participant's root key.");
   }
   TRY_ASSIGN(wanted.replaces, fields.has("replaces") ? fields.hex("replaces", PublicKey::kSize) : std::string());
   if (!wanted.is_for_officer() && !fields.has("person")) return invite(session, wanted, std::nullopt);

@@ -20,8 +20,8 @@ Response get_foreign_parties(Session& session, const RequestFields& fields) {
   const std::vector<std::string> numbers = absl::StrSplit(list, ',', absl::SkipEmpty());
   if (numbers.size() > kForeignPartiesMax)
     return fail(Reason::BAD_REQUEST, "numbers",
-                "one request may name at most " + std::to_string(kForeignPartiesMax) +
-                    " certificates. Split it into several requests.");
+                "one request may name at most " + std::to_string(kForeignPartiesMax) + " certificates",
+                "Split it into several requests.");
   json::object parties;
   json::object companies;
   json::object changes;

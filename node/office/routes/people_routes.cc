@@ -100,7 +100,8 @@ Response get_people(Session& session, const RequestFields& fields) {
 
 Response post_person(Session& session, const RequestFields& fields) {
   if (fields.has("id") == fields.has("public_key"))
-    return fail(Reason::BAD_REQUEST, "id", "give either the id of a person, or the public_key of a key that has none.");
+    return fail(Reason::BAD_REQUEST, "id", "give either the id of a person, or the public_key of a key that has none",
+                Remedy::none());
   TRY_ASSIGN(auto details, read_person_details(fields));
   if (fields.has("id")) {
     TRY_ASSIGN(details.id, fields.id("id"));

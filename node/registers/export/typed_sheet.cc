@@ -29,8 +29,8 @@ constexpr double kHeadingHeightPoints = 48;
 constexpr std::size_t kSpreadsheetDigitsMax = 15;
 
 std::unexpected<Error> workbook_not_written() {
-  return fail(Reason::UNAVAILABLE, "format",
-              "the workbook could not be written. Ask the node's operator to check the free space on its disk.");
+  return fail(Reason::UNAVAILABLE, "format", "the workbook could not be written",
+              "Ask the node's operator to check the free space on its disk.");
 }
 
 const char* format_code_of(CellType type) {
@@ -135,7 +135,8 @@ class SheetFiller {
     ++cells_;
     bytes_ += text.size();
     if (bytes_ > kTypedSheetBytesMax)
-      return fail(Reason::BAD_REQUEST, "format", "these rows have too much text for one workbook. Select fewer rows.");
+      return fail(Reason::BAD_REQUEST, "format", "these rows have too much text for one workbook",
+                  "Select fewer rows.");
     // Capitals and the separators of a number need more room than digits.
     const std::size_t width = column.typed.type == CellType::kTime ? text.size() : (text.size() * 4 / 3) + 4;
     column.width = std::clamp(width, column.width, kColumnWidthMax);
@@ -146,8 +147,8 @@ class SheetFiller {
                                                          text_to_store(text, column.typed.type).c_str(), column.format);
     if (error == LXW_ERROR_MAX_STRING_LENGTH_EXCEEDED)
       return fail(Reason::BAD_REQUEST, std::string(column.typed.heading),
-                  "the text for " + row.front() +
-                      " exceeds the 32,767 characters of a cell. Select other rows, or download CSV.");
+                  "the text for " + row.front() + " exceeds the 32,767 characters of a cell",
+                  "Select other rows, or download CSV.");
     if (error != LXW_NO_ERROR) return workbook_not_written();
     return {};
   }
@@ -189,7 +190,7 @@ Result<std::string> write_typed_sheet(const std::string& name, const std::vector
   // The library calls functions that are not thread-safe. One writer also bounds the use of memory, disk and CPU.
   static std::binary_semaphore writer(1);
   if (!writer.try_acquire_for(kWriterWaitMax))
-    return fail(Reason::OVERLOADED, "format", "the node is writing another workbook. Try again in a few seconds.");
+    return fail(Reason::OVERLOADED, "format", "the node is writing another workbook", "Try again in a few seconds.");
   const absl::Cleanup release = [] { writer.release(); };
 
   // The library would use /tmp in place of an unusable folder.

@@ -117,14 +117,14 @@ Result<std::vector<std::string>> event_columns(const Table& table, std::uint32_t
     }
     const bool known = line_keys.contains(key) || later_keys.contains(key);
     if (known && std::ranges::find(keys, key) != keys.end())
-      return fail(Reason::BAD_REQUEST, "header",
-                  "the column \"" + key + "\" appears twice. Remove or rename one of the two columns.");
+      return fail(Reason::BAD_REQUEST, "header", "the column \"" + key + "\" appears twice",
+                  "Remove or rename one of the two columns.");
     keys.push_back(known ? key : std::string());
     if (known || name.empty()) continue;
     if (const std::string suggestion = nearest_name(key, line_keys); !suggestion.empty()) {
       return fail(
-          Reason::BAD_REQUEST, "header",
-          std::string("no event has a field \"").append(name).append("\". Did you mean \"").append(suggestion) +
+          Reason::BAD_REQUEST, "header", "no event has a field \"" + name + "\"",
+          "Did you mean \"" + suggestion +
               "\"? Correct the heading. If you want the column to be ignored, give it a clearly different name.");
     }
   }

@@ -519,8 +519,9 @@ Result<void> propose_register_map(const Table& table, const MappingHints& hints,
   if (!has_numbers(table, best.map) && !asked) {
     return fail(Reason::BAD_REQUEST, "header",
                 "the sheet has neither an \"event\" column nor a column of certificate numbers, such as BW-0002601, "
-                "and it has no column of periods, as statistics do. Run `kimberlite help import` to see the columns, "
-                "or `kimberlite import --template FILE` to create an empty register.");
+                "and it has no column of periods, as statistics do",
+                "Run `kimberlite help import` to see the columns, or `kimberlite import --template FILE` to create an "
+                "empty register.");
   }
   reading.map = std::move(best.map);
   reading.notices.merge(best.notices);

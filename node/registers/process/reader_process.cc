@@ -72,12 +72,12 @@ ReadOutcome read_response(int output, Clock::time_point deadline, std::string& r
 }
 
 std::unexpected<Error> limit_exceeded(const std::string& what) {
-  return fail(Reason::BAD_REQUEST, "file",
-              "the file needs more than " + what + ". Split it into smaller files, or save the sheet as CSV.");
+  return fail(Reason::BAD_REQUEST, "file", "the file needs more than " + what,
+              "Split it into smaller files, or save the sheet as CSV.");
 }
 
 std::unexpected<Error> spawn_failed() {
-  return fail(Reason::UNAVAILABLE, "file", "cannot start a process to read the file. Try again in a moment.");
+  return fail(Reason::UNAVAILABLE, "file", "cannot start a process to read the file", "Try again in a moment.");
 }
 
 // ------------------------------------------------------------------ child process
@@ -115,8 +115,8 @@ std::optional<std::string_view> input_bytes() {
 Result<ReaderSlot> acquire_reader_slot() {
   static std::counting_semaphore<kReadersMax> slots(kReadersMax);
   if (slots.try_acquire()) return ReaderSlot(nullptr, [](void*) { slots.release(); });
-  return fail(Reason::UNAVAILABLE, "file",
-              std::to_string(kReadersMax) + " other files are already being read. Try again in a moment.");
+  return fail(Reason::UNAVAILABLE, "file", std::to_string(kReadersMax) + " other files are already being read",
+              "Try again in a moment.");
 }
 
 Result<std::string> run_reader_process(std::string_view request, const ReaderLimits& limits) {

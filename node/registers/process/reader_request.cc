@@ -18,6 +18,7 @@
 #include "proto/base/json_object.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
+#include "proto/text/error_json.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
@@ -26,8 +27,11 @@ namespace {
 
 namespace json = boost::json;
 
+/// Unlike error_to_json(), leaves the texts unescaped, because they quote the headings and cells of the response.
 json::object to_json(const Error& error) {
-  return {{"reason", reason_name(error.reason)}, {"field", error.field}, {"message", error.message}};
+  json::object object{{"reason", reason_name(error.reason)}, {"field", error.field}};
+  add_explanation(object, error.message);
+  return object;
 }
 
 json::object to_json(const Question& question) {
@@ -197,8 +201,8 @@ Result<ReadingOptions> options_of(const json::object& request, std::string_view 
                          .event = text_at(request, "event"),
                          .party = text_at(request, "party")};
   if (!options.event.empty() && event_kind_named(options.event) == nullptr)
-    return fail(Reason::BAD_REQUEST, "event",
-                "the event \"" + options.event + "\" is unknown. Use an event name such as \"cert.issue\".");
+    return fail(Reason::BAD_REQUEST, "event", "the event \"" + options.event + "\" is unknown",
+                "Use an event name such as \"cert.issue\".");
   if (const auto* participants = request.if_contains("roll"); participants != nullptr && participants->is_object())
     for (const auto& [code, name] : participants->get_object())
       if (name.is_string()) options.participants.emplace(code, name.get_string());
@@ -243,8 +247,8 @@ std::string name_of_rest(const std::string& file) {
 Result<void> check_no_open_notes(const ImportFile& file) {
   const auto is_lost = [](const Question& question) { return question.part == "notes" || question.part == "swapped"; };
   if (!file.reading || std::ranges::none_of(file.reading->questions, is_lost)) return {};
-  return fail(Reason::BAD_REQUEST, "problems",
-              "questions about the file's notes or dates are open. Answer them first.");
+  return fail(Reason::BAD_REQUEST, "problems", "questions about the file's notes or dates are open",
+              "Answer them first.");
 }
 
 Result<json::object> build_response(const json::object& request, std::string_view bytes) {

@@ -72,6 +72,7 @@ namespace kimberlite::registers {
 /// - {"file": ..., "problems": [{"line": 6, "text": "..."}]} returns those rows with their errors, for correction.
 ///
 /// If the whole file is unreadable, the response is {"reason": "BAD_REQUEST", "field": "file", "message": "..."}.
+/// That response and each fault also have "explanation", from add_explanation().
 std::string handle_reader_request(std::string_view request);
 
 }  // namespace kimberlite::registers

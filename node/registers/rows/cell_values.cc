@@ -130,9 +130,8 @@ Result<json::value> value_of_cell(const FieldDescriptor* field, std::string_view
     if (cell == "-" || is_word(Word::kUnknown, cell) || normalized_words(cell) == "none") return json::array();
     if (cell.find_first_of("(?") != std::string_view::npos || cell.contains(" / ") || cell.contains(" & ") ||
         cell.contains(" and "))
-      return fail(
-          Reason::BAD_REQUEST, "seals",
-          quoted_excerpt(cell) + " is more than a seal's number. Separate seals with semicolons, and remove remarks.");
+      return fail(Reason::BAD_REQUEST, "seals", quoted_excerpt(cell) + " is more than a seal's number",
+                  "Separate seals with semicolons, and remove remarks.");
   }
   if (is_list_of_codes(*field)) return json::array{json::value(cell)};
   const std::string text =
@@ -141,8 +140,8 @@ Result<json::value> value_of_cell(const FieldDescriptor* field, std::string_view
   if (field->message_type() != nullptr && entries.size() == 1 && entries[0].find(':') == std::string_view::npos)
     return json::array{json::object{{json_name(*field->message_type()->field(0)), entries[0]}}};
   if (entries.empty())
-    return fail(Reason::BAD_REQUEST, json_name(*field),
-                quoted_excerpt(cell) + " lists nothing. Complete the cell, or leave it empty.");
+    return fail(Reason::BAD_REQUEST, json_name(*field), quoted_excerpt(cell) + " lists nothing",
+                "Complete the cell, or leave it empty.");
   json::array list;
   for (const auto entry : entries) {
     auto value = entry_from_text(*field, entry);
@@ -160,10 +159,9 @@ std::optional<Error> entry_fault(const FieldDescriptor& list, const json::array&
     if (begins_entry(list, text + ":")) continue;
     return Error{
         Reason::FIELD_OUT_OF_RANGE, json_name(list),
-        quoted_excerpt(text) +
-            (is_goods
-                 ? " is not one HS code, such as 7102.31. Give each code a row of its own, with its weight and value."
-                 : " is not one certificate or lot. Write each source with its weight, as in AO-0000123 (10.50 ct).")};
+        quoted_excerpt(text) + (is_goods ? " is not one HS code, such as 7102.31" : " is not one certificate or lot"),
+        is_goods ? "Give each code a row of its own, with its weight and value."
+                 : "Write each source with its weight, as in AO-0000123 (10.50 ct)."};
   }
   return std::nullopt;
 }

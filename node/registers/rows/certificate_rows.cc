@@ -94,10 +94,9 @@ void CertificateRows::join(Draft& draft, Row row) {
     const std::string& more = next.foreign_party.*text;
     if (first.empty()) first = more;
     if (!more.empty() && more != first && !next.line.fault)
-      reject_line(
-          next.line,
-          {Reason::BAD_REQUEST, "row",
-           "the foreign company's name or address differs from the first row. Enter all of it in the first row."});
+      reject_line(next.line,
+                  {Reason::BAD_REQUEST, "row", "the foreign company's name or address differs from the first row",
+                   "Enter all of it in the first row."});
   }
   // A further row that repeats the row above only repeats its own certificate.
   for (const auto marks : {&Draft::marks, &Draft::printed_marks})
@@ -155,8 +154,8 @@ CertificateRows::Draft CertificateRows::read(Row& row, const Draft* first) {
       fields, has_destination ? first->line.event->certificate_issue().importer() : text_at(line.fields, "importer"));
   if (const auto parts = read_parts(row, fields, first); !parts) fields.keep_first(parts.error());
   if (!line.fields.contains(kNumberKey) && first == nullptr)
-    fields.keep_first(Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey),
-                            "the row has no certificate number. Enter the number, such as BW-0002601."});
+    fields.keep_first(Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey), "the row has no certificate number",
+                            "Enter the number, such as BW-0002601."});
   fields.keep_first(companies_.name_in_causes(line.fields));
   // The row says that there is no such trader, which may differ from a certificate that is already issued.
   for (const Input& input : inputs_)
@@ -179,8 +178,8 @@ void CertificateRows::read_input(const Input& input, const Row& row, RowFields& 
     if (key == kOriginKey && !cell.empty() && normalized_words(more) == "n a") continue;
     if (key == kOriginKey && cell.size() > 2 && cell != to_upper_ascii(cell) && to_upper_ascii(more) == "NA")
       fields.keep_first(Error{Reason::FIELD_OUT_OF_RANGE, key,
-                              "beside a full name, \"NA\" may mean Namibia or \"not applicable\". Write Namibia, or "
-                              "leave the cell empty."});
+                              "beside a full name, \"NA\" may mean Namibia or \"not applicable\"",
+                              "Write Namibia, or leave the cell empty."});
     cell.append(cell.empty() ? "" : "\n").append(more);
     if (const auto mark = columns_.mark_of(row, at)) marks.emplace(input.name, *mark);
   }
@@ -230,8 +229,9 @@ std::optional<Error> CertificateRows::code_fault(const ReadColumn& column, const
       !(option.as_printed() ? is_certificate_number(cell) : is_certificate_id(cell))) {
     const std::string_view words = words_before_number(cell);
     return Error{Reason::MALFORMED_NUMBER, column.key,
-                 words.empty() ? invalid_number_message(cell)
-                               : quoted_excerpt(words) + " precedes the certificate number. Remove that text."};
+                 words.empty()
+                     ? invalid_number_message(cell)
+                     : Explanation(quoted_excerpt(words) + " precedes the certificate number", "Remove that text.")};
   }
   if (column.key == kOriginKey && parse_origin_cell(cell, participants_, reading_.map.values).codes.size() != 1)
     return unknown_value(column, cell, "unknown_country", reading_);
@@ -277,8 +277,8 @@ Result<void> CertificateRows::read_parts(const Row& row, RowFields& fields, cons
   if (!goods.entries.empty()) {
     boost::json::object& target = is_printed_key(event_.name, "hs") ? fields.draft.printed.fields : own;
     if (!target.emplace("hs", std::move(goods.entries)).second)
-      return fail(Reason::BAD_REQUEST, "hs",
-                  "the row has both an HS code and figures in the columns of each code. Keep only one of the two.");
+      return fail(Reason::BAD_REQUEST, "hs", "the row has both an HS code and figures in the columns of each code",
+                  "Keep only one of the two.");
     derive("carats", goods.weight_centicarats);
     derive("usd", goods.value_cents);
   }

@@ -92,22 +92,21 @@ void CompanyCells::resolve_name(const CompanyCell& cell, const std::string& name
   const std::string_view refused = answer_in(refused_answers_, name);
   if (!refused.empty()) values["refused"] = refused;
   const auto [why, problem] =
-      is_known ? std::pair{"ambiguous_company", " is the name of several companies. "}
+      is_known ? std::pair{"ambiguous_company", " is the name of several companies"}
       : is_own
-          ? std::pair{"unknown_company", " is not the name of a company that your office has enrolled. "}
-          : std::pair{"foreign_company", " is a foreign trader, whose pseudonym your office's records do not have. "};
+          ? std::pair{"unknown_company", " is not the name of a company that your office has enrolled"}
+          : std::pair{"foreign_company", " is a foreign trader, whose pseudonym your office's records do not have"};
   const std::string statement = quoted_excerpt(name) + problem;
   reading_.ask(
       {"values", name, why, std::move(values),
-       statement +
+       statement + ". " +
            (refused.empty() ? ""
                             : "The answer " + quoted_excerpt(refused) + " is not registered, and may be a name. ") +
            "Which registered pseudonym does it stand for? Answer \"none\" if it has none.",
        is_known ? named->second : std::vector<std::string>(), false},
       kCompanyQuestionsMax);
-  company.fault =
-      Error{Reason::UNKNOWN_TRADER, cell.key,
-            statement + "Answer the question about it, or enter its registered pseudonym, such as BW-TRADER-01."};
+  company.fault = Error{Reason::UNKNOWN_TRADER, cell.key, statement,
+                        "Answer the question about it, or enter its registered pseudonym, such as BW-TRADER-01."};
 }
 
 std::optional<Error> CompanyCells::name_in_causes(const boost::json::object& fields) {
@@ -124,8 +123,8 @@ std::optional<Error> CompanyCells::name_in_causes(const boost::json::object& fie
     if (is_new) known->second = !companies().empty() && std::ranges::any_of(pseudonyms_ | std::views::keys, is_in_text);
     if (known->second || std::ranges::any_of(names, is_in_text, search_key))
       return Error{Reason::BAD_REQUEST, field.key(),
-                   "the reason names a company, and it would stay on the ledger permanently. Write \"the importer\" or "
-                   "\"the exporter\" instead."};
+                   "the reason names a company, and it would stay on the ledger permanently",
+                   "Write \"the importer\" or \"the exporter\" instead."};
   }
   return std::nullopt;
 }
@@ -135,8 +134,8 @@ ResolvedCompany CompanyCells::resolve(const EventKind& event, CompanyCell cell, 
   if (!is_utf8(cell.text) || !is_utf8(cell.details.name) || !is_utf8(cell.details.address))
     return {.fault = not_utf8_error(cell.key)};
   if (is_ditto_mark(cell.text) || is_ditto_mark(cell.details.name) || is_ditto_mark(cell.details.address))
-    return {.fault = Error{Reason::BAD_REQUEST, cell.key,
-                           "a ditto mark has nothing above it to repeat. Enter the company."}};
+    return {.fault = Error{Reason::BAD_REQUEST, cell.key, "a ditto mark has nothing above it to repeat",
+                           "Enter the company."}};
   const bool is_own = cell.key == "trader" ||
                       (event.option->signed_by() == v1::EventOption::EXPORTING_BODY) == (cell.key == "exporter_trader");
   // The lines below a name are its address, as on a printed certificate.
@@ -149,9 +148,8 @@ ResolvedCompany CompanyCells::resolve(const EventKind& event, CompanyCell cell, 
   const bool is_code = (reading_.is_download && is_holder_code(text)) || is_pseudonym(code);
   const bool is_name = !is_code && !text.empty() && text != "-" && code != "NONE" && !is_word(Word::kUnknown, text);
   if (!is_name && end < cell.text.size())
-    return {.fault = Error{Reason::UNKNOWN_TRADER, cell.key,
-                           "the cell has further lines below " + quoted_excerpt(text) +
-                               ". Move names and addresses to columns of their own."}};
+    return {.fault = Error{Reason::UNKNOWN_TRADER, cell.key, "the cell has further lines below " + quoted_excerpt(text),
+                           "Move names and addresses to columns of their own."}};
   if (auto answer = answer_about(text)) {
     company.pseudonym = *std::move(answer);
     company.mark = ValueMark::kAnswer;

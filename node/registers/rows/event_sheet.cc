@@ -119,9 +119,8 @@ class EventSheetReader {
 }  // namespace
 
 Error not_utf8_error(const std::string& field) {
-  return {Reason::NOT_UTF8, field,
-          "the cell is not valid UTF-8. Save the file as \"CSV UTF-8\", or name its encoding, as in --encoding "
-          "windows-1252."};
+  return {Reason::NOT_UTF8, field, "the cell is not valid UTF-8",
+          "Save the file as \"CSV UTF-8\", or name its encoding, as in --encoding windows-1252."};
 }
 
 std::optional<Error> check_row_width(Row& row, std::size_t names) {
@@ -129,10 +128,10 @@ std::optional<Error> check_row_width(Row& row, std::size_t names) {
   if (row.cells.size() == names) return std::nullopt;
   return Error{Reason::BAD_REQUEST, "row",
                "the row has " + std::to_string(row.cells.size()) + " cells, but there are " + std::to_string(names) +
-                   " column headings" +
-                   (row.cells.size() > names ? ". If a cell contains a comma, put the cell in quotation marks, or save "
-                                               "the file with semicolons as separators."
-                                             : ". Add the missing cells.")};
+                   " column headings",
+               row.cells.size() > names ? "If a cell contains a comma, put the cell in quotation marks, or save "
+                                          "the file with semicolons as separators."
+                                        : "Add the missing cells."};
 }
 
 std::vector<ImportLine> read_event_sheet(Table table, const ReadingOptions& options, SheetReading& reading) {

@@ -30,7 +30,7 @@ Result<PartColumns::Goods> PartColumns::goods_of(const Row& row) const {
     if (weight == 0 && value == 0) continue;
     if (weight == 0 || value == 0)
       return fail(Reason::BAD_AMOUNT, goods_key(weight == 0 ? "carats" : "usd", code),
-                  "each HS code needs both a weight and a value. Enter both figures, or neither.");
+                  "each HS code needs both a weight and a value", "Enter both figures, or neither.");
     goods.entries.push_back(
         boost::json::object{{"hs", code}, {"carats", format_hundredths(weight)}, {"usd", format_hundredths(value)}});
     // The ledger refuses totals that differ from their parts.
@@ -46,12 +46,11 @@ Result<std::int64_t> PartColumns::add_drawn_weight(const Row& row, boost::json::
   boost::json::value* sources = fields.if_contains(kSourcesKey);
   const bool needs_weight = sources != nullptr && is_bare_entry(*sources);
   if (needs_weight && weight == 0)
-    return fail(Reason::BAD_AMOUNT, std::string(kDrawnKey),
-                "the source has no weight. Enter the carats drawn from it.");
+    return fail(Reason::BAD_AMOUNT, std::string(kDrawnKey), "the source has no weight",
+                "Enter the carats drawn from it.");
   if (!needs_weight && weight > 0)
-    return fail(Reason::BAD_AMOUNT, std::string(kDrawnKey),
-                "the carats drawn belong to exactly one source. Give each source a row of its own, with its number and "
-                "its carats drawn.");
+    return fail(Reason::BAD_AMOUNT, std::string(kDrawnKey), "the carats drawn belong to exactly one source",
+                "Give each source a row of its own, with its number and its carats drawn.");
   if (needs_weight) sources->get_array().front().get_object()["carats"] = format_hundredths(weight);
   return weight;
 }
@@ -74,8 +73,8 @@ Result<void> PartColumns::settle_further_source(const Row& first, Row& row) cons
   } else if (repeats(value)) {
     return fail(Reason::BAD_AMOUNT, "usd",
                 "line " + std::to_string(row.line) +
-                    " repeats the value of the first row, which could be the total or the value of each source. Enter "
-                    "the total in the first row, and leave the other cells empty.");
+                    " repeats the value of the first row, which could be the total or the value of each source",
+                "Enter the total in the first row, and leave the other cells empty.");
   } else if ((has(weight) ? !draws_part : has(value)) && !has(code) && code < columns_.all().size() &&
              !cell_text(first, code).contains(':')) {
     row.cells[code] = cell_text(first, code);

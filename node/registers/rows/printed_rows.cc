@@ -51,8 +51,8 @@ PrintedRows::PrintedRows(const RegisterMap& map) : map_(map) {
   missing_columns_ = std::make_shared<PrintedLine>();
   missing_columns_->fault =
       Error{Reason::BAD_REQUEST, first,
-            absl::StrCat(std::string(kMustRecord), "the register has no column for ", absl::StrJoin(missing, ", "),
-                         ". Add what is missing, or assign an ignored column to the field.")};
+            absl::StrCat(std::string(kMustRecord), "the register has no column for ", absl::StrJoin(missing, ", ")),
+            "Add what is missing, or assign an ignored column to the field."};
 }
 
 void PrintedRows::share_fields(const ImportLine& receipt, ImportLine& printed) const {
@@ -80,8 +80,8 @@ void PrintedRows::check_filled(ImportLine& printed) const {
     const bool is_origin = key == kOriginKey;
     if (is_origin ? filled.contains("origins") || filled.contains("unknown_origin") : filled.contains(key)) continue;
     return reject_line(printed, {Reason::BAD_REQUEST, printed_key_of(map_, key),
-                                 absl::StrCat(std::string(kMustRecord), "the row does not state ", std::string(name),
-                                              ". Copy what the printed certificate states",
+                                 absl::StrCat(std::string(kMustRecord), "the row does not state ", std::string(name)),
+                                 absl::StrCat("Copy what the printed certificate states",
                                               is_origin ? ", or write \"unknown\"." : ".")});
   }
 }

@@ -292,8 +292,8 @@ Result<std::int64_t> RegisterColumns::amount(const Row& row, std::size_t column)
   std::uint32_t count = 0;
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), count);
   if (error == std::errc() && end == digits.data() + digits.size()) return count;
-  return fail(Reason::BAD_AMOUNT, "",
-              quoted_excerpt(cell) + " is not a valid count. Write a whole number, such as 12.");
+  return fail(Reason::BAD_AMOUNT, "", quoted_excerpt(cell) + " is not a valid count",
+              "Write a whole number, such as 12.");
 }
 
 }  // namespace kimberlite::registers

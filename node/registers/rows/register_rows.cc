@@ -30,12 +30,19 @@ namespace {
 
 using google::protobuf::FieldDescriptor;
 
-constexpr std::string_view kPartlyHidden = "another row with this certificate is hidden. Show that row, or delete it.";
-constexpr std::string_view kPartlyCancelled =
-    "a further row of this certificate is marked as cancelled or detained. Mark its first row too, or delete the "
-    "further row if its goods are not on the certificate.";
-constexpr std::string_view kMayBeContinued =
-    "the next row has words instead of a number, so it may belong to this certificate. Enter its certificate number.";
+/// Why a certificate may lack some of its rows.
+struct IncompleteRows {
+  std::string_view cause;
+  std::string_view remedy;
+};
+
+constexpr IncompleteRows kPartlyHidden{"another row with this certificate is hidden", "Show that row, or delete it."};
+constexpr IncompleteRows kPartlyCancelled{
+    "a further row of this certificate is marked as cancelled or detained",
+    "Mark its first row too, or delete the further row if its goods are not on the certificate."};
+constexpr IncompleteRows kMayBeContinued{
+    "the next row has words instead of a number, so it may belong to this certificate",
+    "Enter its certificate number."};
 
 /// Returns true if the event occurs at most once per certificate. Notes and events with an `id` field may repeat.
 bool occurs_once(const EventKind& event) {
@@ -188,9 +195,9 @@ class RegisterReader {
   }
 
   /// A certificate must not be signed without some of its goods or sources.
-  void reject_as_incomplete(std::string_view cause) {
+  void reject_as_incomplete(const IncompleteRows& why) {
     reading_.incomplete.insert(draft_->line.number);
-    reject_line(draft_->line, {Reason::BAD_REQUEST, "row", std::string(cause)});
+    reject_line(draft_->line, {Reason::BAD_REQUEST, "row", why.cause, why.remedy});
   }
 
   void begin(Above kind, std::string number) {
@@ -244,8 +251,8 @@ class RegisterReader {
     certificates_.join(*draft_, std::move(row));
     if (!completes_first_row || line.fault) return;
     reject_line(line, {Reason::BAD_AMOUNT, "carats",
-                       "the further rows of this certificate add up to its first row, which may be their "
-                       "total. Put all goods in one row, each as CODE:CARATS:USD."});
+                       "the further rows of this certificate add up to its first row, which may be their total",
+                       "Put all goods in one row, each as CODE:CARATS:USD."});
   }
 
   void add(Row row) {
@@ -257,9 +264,8 @@ class RegisterReader {
     finish_certificate();
     draft_ = certificates_.begin(std::move(row));
     if (!shared.empty()) {
-      const Error fault{
-          Reason::BAD_AMOUNT, shared,
-          "one cell is merged across several certificates. Unmerge it and enter each certificate's own amount."};
+      const Error fault{Reason::BAD_AMOUNT, shared, "one cell is merged across several certificates",
+                        "Unmerge it and enter each certificate's own amount."};
       reject_line(draft_->line, fault);
       if (!lines_.empty()) reject_line(lines_.back(), fault);
     }

@@ -107,28 +107,27 @@ std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) 
     const auto& [label, key, field, is_detail] = columns.all()[at];
     const bool is_figure = can_sum(field) || (field != nullptr && shape_of(*field) == Shape::kDate);
     if (row.is_exact(at) && is_rounded_number(cell_text(row, at)) && columns.holds(at, "seals")) {
-      return Error{Reason::BAD_REQUEST, "seals",
-                   quoted_excerpt(row.cells[at]) +
-                       " is stored as a number, of which a spreadsheet keeps only 15 digits. Format the column as "
-                       "text, and enter the seal again."};
+      return Error{
+          Reason::BAD_REQUEST, "seals",
+          quoted_excerpt(row.cells[at]) + " is stored as a number, of which a spreadsheet keeps only 15 digits",
+          "Format the column as text, and enter the seal again."};
     }
     if (key != kUnitKey && !is_figure) continue;
     const std::string cell = cell_text(row, at);
     if (is_figure && cell.starts_with('=')) {
       return Error{Reason::BAD_REQUEST, key.empty() ? label : key,
-                   "the file has the formula " + quoted_excerpt(cell) +
-                       ", but not its result. Open the file in a spreadsheet program, and save it again."};
+                   "the file has the formula " + quoted_excerpt(cell) + ", but not its result",
+                   "Open the file in a spreadsheet program, and save it again."};
     }
     if (is_figure && cell.contains("E+")) {
       return Error{Reason::BAD_AMOUNT, key.empty() ? label : key,
-                   quoted_excerpt(cell) +
-                       " is in scientific notation, which may have lost digits. Give the column a number format, and "
-                       "save the file again."};
+                   quoted_excerpt(cell) + " is in scientific notation, which may have lost digits",
+                   "Give the column a number format, and save the file again."};
     }
     if (is_figure || cell.empty() || is_ledger_unit(columns.value(row, at))) continue;
     return Error{Reason::BAD_AMOUNT, label,
-                 "the row's unit is " + quoted_excerpt(cell) +
-                     ", but the ledger records carats and US dollars. Convert the amounts, and enter ct or USD here."};
+                 "the row's unit is " + quoted_excerpt(cell) + ", but the ledger records carats and US dollars",
+                 "Convert the amounts, and enter ct or USD here."};
   }
   return std::nullopt;
 }
@@ -169,8 +168,8 @@ std::optional<Error> empty_measurement_fault(const ReadColumn& column, std::uint
              ". Should such rows be rejected, or does an empty cell mean that you found what the certificate declares?",
          {std::string(kReject), std::string(kAsDeclared)},
          false});
-  return Error{Reason::BAD_AMOUNT, column.key,
-               "the cell is empty, and no default replaces a measurement. Enter the figure."};
+  return Error{Reason::BAD_AMOUNT, column.key, "the cell is empty, and no default replaces a measurement",
+               "Enter the figure."};
 }
 
 Error unknown_choice(const std::string& key, const std::string& cell, std::vector<std::string> choices,
@@ -185,7 +184,7 @@ Error unknown_choice(const std::string& key, const std::string& cell, std::vecto
                  std::move(choices),
                  false},
                 kUnknownCodesMax);
-  return {Reason::FIELD_OUT_OF_RANGE, key, statement + ". Write one of these words." + hint};
+  return {Reason::FIELD_OUT_OF_RANGE, key, statement, "Write one of these words." + hint};
 }
 
 Error unknown_value(const ReadColumn& column, const std::string& cell, std::string_view what, SheetReading& reading) {
@@ -217,11 +216,12 @@ Error unknown_value(const ReadColumn& column, const std::string& cell, std::stri
          false},
         kUnknownCodesMax);
   }
-  return {Reason::FIELD_OUT_OF_RANGE, column.key,
-          quoted_excerpt(cell) +
-              (what == "unknown_country"
-                   ? " is not a known country name or code in the scheme. Write the name in full, such as Botswana."
-                   : " is not a valid code. Enter the code that the ledger has for it, and not a name.")};
+  if (what == "unknown_country")
+    return {Reason::FIELD_OUT_OF_RANGE, column.key,
+            quoted_excerpt(cell) + " is not a known country name or code in the scheme",
+            "Write the name in full, such as Botswana."};
+  return {Reason::FIELD_OUT_OF_RANGE, column.key, quoted_excerpt(cell) + " is not a valid code",
+          "Enter the code that the ledger has for it, and not a name."};
 }
 
 }  // namespace kimberlite::registers

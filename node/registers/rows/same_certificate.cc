@@ -41,12 +41,13 @@ class RowJoiner {
       : into_(into), more_(more), goods_(goods), is_split_(is_split) {}
 
   /// Merges the second row's message into the first. If they conflict, returns the field and a description instead.
-  std::optional<std::pair<std::string, std::string>> run() {
+  std::optional<std::pair<std::string, Explanation>> run() {
     const auto& type = *into_.GetDescriptor();
     const bool adds_goods = goods_ != nullptr && (states(more_, "weight_centicarats") || states(more_, "value_cents"));
     if (adds_goods && entries(more_) == 0)
-      return std::pair(json_name(*goods_),
-                       std::string("lists no goods. Enter its HS code or, if that row is a total, write Total in it."));
+      return std::pair(
+          json_name(*goods_),
+          Explanation("lists no goods", "Enter its HS code or, if that row is a total, write Total in it."));
     for (const char* name : {"weight_centicarats", "value_cents"}) {
       // The first row of a re-export may have the value of all its sources.
       if (!adds_goods || states(into_, name) == states(more_, name) ||
@@ -54,18 +55,19 @@ class RowJoiner {
         continue;
       return std::pair(
           json_name(*type.FindFieldByName(name)),
-          std::string("states this amount and the first does not, or the reverse. Enter it in every row of goods."));
+          Explanation("states this amount and the first does not, or the reverse", "Enter it in every row of goods."));
     }
     if (adds_goods && has_same_amounts())
-      return std::pair(json_name(*goods_),
-                       std::string("repeats the carats and value, which could be the total or the amount for each HS "
-                                   "code. Put all goods in one row, each as CODE:CARATS:USD."));
+      return std::pair(
+          json_name(*goods_),
+          Explanation("repeats the carats and value, which could be the total or the amount for each HS code",
+                      "Put all goods in one row, each as CODE:CARATS:USD."));
     for (int index = 0; index < type.field_count(); ++index) {
       const FieldDescriptor* field = type.field(index);
       if (is_split_ && is_amount(*field) && has(into_, *field) != has(more_, *field))
         return std::pair(json_name(*field),
-                         std::string("states this received amount and the first does not, or the reverse. Enter it in "
-                                     "every row of the certificate, or in none."));
+                         Explanation("states this received amount and the first does not, or the reverse",
+                                     "Enter it in every row of the certificate, or in none."));
       if (field->is_repeated() || !has(more_, *field)) continue;
       if (!has(into_, *field)) continue;
       const bool same = number(into_, *field) == number(more_, *field) &&
@@ -73,11 +75,11 @@ class RowJoiner {
       if (is_count(*field) && same)
         return std::pair(
             json_name(*field),
-            std::string("repeats the number of parcels, which could mean the same parcels or additional ones. Enter "
-                        "the total in the first row, and leave the cell in the second row empty."));
+            Explanation("repeats the number of parcels, which could mean the same parcels or additional ones",
+                        "Enter the total in the first row, and leave the cell in the second row empty."));
       if (!same && !is_count(*field) && !is_amount(*field))
         return std::pair(json_name(*field),
-                         std::string("has a different value in this field. Use the same value in both rows."));
+                         Explanation("has a different value in this field", "Use the same value in both rows."));
     }
     add_all(type);
     return std::nullopt;
@@ -189,7 +191,7 @@ void join_rows(ImportLine& first, ImportLine next, const EventKind& event, bool 
   if (first.fault) return;
   if (next.fault) {
     next.fault->message =
-        "line " + std::to_string(next.number) + " (part of the same certificate): " + next.fault->message;
+        next.fault->message.prefixed("line " + std::to_string(next.number) + " (part of the same certificate): ");
     return reject_line(first, *std::move(next.fault));
   }
   if (first.event->has_certificate_issue()) {
@@ -201,9 +203,9 @@ void join_rows(ImportLine& first, ImportLine next, const EventKind& event, bool 
   const std::unique_ptr<Message> joined(content->message->New());
   joined->CopyFrom(*content->message);
   if (const auto contradiction = RowJoiner(*joined, *more->message, goods_of(event), is_split).run()) {
-    return reject_line(first,
-                       {Reason::BAD_REQUEST, contradiction->first,
-                        lines_of(first, next) + " belong to one certificate, but the second " + contradiction->second});
+    return reject_line(
+        first, {Reason::BAD_REQUEST, contradiction->first,
+                contradiction->second.prefixed(lines_of(first, next) + " belong to one certificate, but the second ")});
   }
   first.event = std::make_shared<v1::Event>(make_event(*joined));
   field_sets.join(first, next);
@@ -215,9 +217,9 @@ void reject_duplicate_numbers(std::vector<ImportLine>& lines) {
     const std::string number = line.event ? event_certificate_number(*line.event) : std::string();
     const auto [before, is_new] = seen.emplace(number, &line);
     if (number.empty() || is_new) continue;
-    const Error fault{
-        Reason::BAD_REQUEST, "number",
-        lines_of(*before->second, line) + " have the same certificate number. Correct or remove one of them."};
+    const Error fault{Reason::BAD_REQUEST, "number",
+                      lines_of(*before->second, line) + " have the same certificate number",
+                      "Correct or remove one of them."};
     reject_line(*before->second, fault);
     reject_line(line, fault);
   }

@@ -33,7 +33,7 @@ Result<v1::CertificateRecord> parse_stated(boost::json::object fields, const Not
                                     {"usd", printed.value_cents()},
                                     {"parcels", printed.parcels()}})
     if (figure == 0 && fields.contains(key))
-      return fail(Reason::BAD_AMOUNT, key, "a certificate cannot state 0. Copy the figure from the certificate.");
+      return fail(Reason::BAD_AMOUNT, key, "a certificate cannot state 0", "Copy the figure from the certificate.");
   stated.set_weight_centicarats(printed.weight_centicarats());
   stated.set_value_cents(printed.value_cents());
   stated.set_parcels(printed.parcels());
@@ -51,9 +51,8 @@ Result<void> join_stated(v1::CertificateRecord& first, const v1::CertificateReco
   for (const auto& [key, value] : message_to_json(next)) {
     const bool adds_up = value.is_array() || key == "carats" || key == "usd" || key == "parcels";
     if (!adds_up && above.contains(key) && above.at(key) != value)
-      return fail(
-          Reason::BAD_REQUEST, key,
-          "the rows of this certificate have different values in this field. Use the same value in all of them.");
+      return fail(Reason::BAD_REQUEST, key, "the rows of this certificate have different values in this field",
+                  "Use the same value in all of them.");
   }
   const auto sum = [](std::int64_t one, std::int64_t other) {
     return one == other ? one : checked_add(one, other).value_or(one);

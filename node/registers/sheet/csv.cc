@@ -35,8 +35,8 @@ class Parser {
       if (rows++ > kRowsMax) return std::unexpected(too_many_rows_error());
       cells += row.cells.size();
       if (cells > kCellsMax)
-        return fail(Reason::BAD_REQUEST, "file",
-                    "the file has more than " + std::to_string(kCellsMax) + " cells. Split it into smaller files.");
+        return fail(Reason::BAD_REQUEST, "file", "the file has more than " + std::to_string(kCellsMax) + " cells",
+                    "Split it into smaller files.");
     }
     return {};
   }
@@ -67,7 +67,7 @@ class Parser {
       return {};
     }
     return fail(Reason::BAD_REQUEST, "line " + std::to_string(line_),
-                "the row has more than " + std::to_string(kColumnsMax) + " cells. Put each row on its own line.");
+                "the row has more than " + std::to_string(kColumnsMax) + " cells", "Put each row on its own line.");
   }
 
   Result<void> read_plain(std::string& cell) {
@@ -86,7 +86,7 @@ class Parser {
       const std::size_t quote = rest_.find('"');
       if (quote == std::string_view::npos)
         return fail(Reason::BAD_REQUEST, "line " + std::to_string(begun),
-                    "a quoted cell begins on this line and is never closed. Add the closing quotation mark.");
+                    "a quoted cell begins on this line and is never closed", "Add the closing quotation mark.");
       for (const char c : rest_.substr(0, quote)) line_ += c == '\n' ? 1 : 0;
       cell += rest_.substr(0, quote);
       rest_.remove_prefix(quote + 1);
@@ -97,8 +97,8 @@ class Parser {
     while (separator_ != ' ' && rest_.starts_with(' ')) rest_.remove_prefix(1);
     if (!rest_.empty() && !rest_.starts_with(separator_) && !rest_.starts_with('\n') && !rest_.starts_with("\r\n"))
       return fail(Reason::BAD_REQUEST, "line " + std::to_string(line_),
-                  "a cell has text after its closing quotation mark. Put the whole cell in quotation marks, and double "
-                  "each quotation mark inside it.");
+                  "a cell has text after its closing quotation mark",
+                  "Put the whole cell in quotation marks, and double each quotation mark inside it.");
     return {};
   }
 
@@ -117,8 +117,8 @@ Result<std::vector<Row>> parse_csv(std::string_view text, char separator, std::s
 }
 
 Error too_many_rows_error() {
-  return {Reason::BAD_REQUEST, "file",
-          "the file has more than " + std::to_string(kRowsMax) + " rows. Split it into smaller files."};
+  return {Reason::BAD_REQUEST, "file", "the file has more than " + std::to_string(kRowsMax) + " rows",
+          "Split it into smaller files."};
 }
 
 }  // namespace kimberlite::registers

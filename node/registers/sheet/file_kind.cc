@@ -12,23 +12,27 @@
 namespace kimberlite::registers {
 namespace {
 
-constexpr std::string_view kPicture =
-    "this file is a picture or a scan, not a spreadsheet. Use the original spreadsheet file.";
-constexpr std::string_view kPacked = "this file is a compressed archive. Extract it and use the file inside.";
-constexpr std::string_view kDatabase = "this file is a database. Export the table as .xlsx or CSV.";
-constexpr std::string_view kLockFile =
-    "this is the lock file of a spreadsheet that is open in another program. Choose the file without \"~\" in its "
-    "name.";
+struct UnsupportedFile {
+  std::string_view cause;
+  std::string_view remedy;
+};
+
+constexpr UnsupportedFile kPicture{"this file is a picture or a scan, not a spreadsheet",
+                                   "Use the original spreadsheet file."};
+constexpr UnsupportedFile kPacked{"this file is a compressed archive", "Extract it and use the file inside."};
+constexpr UnsupportedFile kDatabase{"this file is a database", "Export the table as .xlsx or CSV."};
+constexpr UnsupportedFile kLockFile{"this is the lock file of a spreadsheet that is open in another program",
+                                    "Choose the file without \"~\" in its name."};
 
 struct MagicBytes {
   std::size_t at;
   std::string_view bytes;
-  std::string_view message;
+  UnsupportedFile message;
 };
 
 constexpr std::array kMagicBytes{
-    MagicBytes{0, "%PDF-", "this file is a PDF, not a spreadsheet. Use the original spreadsheet file."},
-    MagicBytes{0, "{\\rtf", "this file is a word processor document (.rtf). Copy its table into a spreadsheet."},
+    MagicBytes{0, "%PDF-", {"this file is a PDF, not a spreadsheet", "Use the original spreadsheet file."}},
+    MagicBytes{0, "{\\rtf", {"this file is a word processor document (.rtf)", "Copy its table into a spreadsheet."}},
     MagicBytes{0, "\xFF\xD8\xFF", kPicture},
     MagicBytes{0, "\x89PNG", kPicture},
     MagicBytes{0, "GIF8", kPicture},
@@ -58,30 +62,31 @@ bool has_part(std::string_view container, std::string_view name) {
   return container.contains(wide);
 }
 
-std::string_view compound_file_message(std::string_view container) {
+UnsupportedFile compound_file_message(std::string_view container) {
   if (has_part(container, "EncryptedPackage"))
-    return "this workbook is protected by a password. Open it, remove the password (File > Info > Protect Workbook) "
-           "and save it again.";
+    return {"this workbook is protected by a password",
+            "Open it, remove the password (File > Info > Protect Workbook) and save it again."};
   if (has_part(container, "WordDocument"))
-    return "this file is a Word document (.doc). Copy its table into a spreadsheet.";
-  return "this workbook is in the old Excel 97-2003 format (.xls). Open it and save it as .xlsx.";
+    return {"this file is a Word document (.doc)", "Copy its table into a spreadsheet."};
+  return {"this workbook is in the old Excel 97-2003 format (.xls)", "Open it and save it as .xlsx."};
 }
 
-/// Returns an error message if the file is HTML or XML, and an empty string otherwise.
-std::string_view markup_message(std::string_view bytes) {
+/// Returns an error message if the file is HTML or XML, and an empty one otherwise.
+UnsupportedFile markup_message(std::string_view bytes) {
   constexpr std::size_t kLookedAtBytes = 4096;
   const std::string_view text = trimmed(without_byte_order_mark(bytes.substr(0, kLookedAtBytes)));
   const std::string begin = absl::AsciiStrToLower({text.data(), text.size()});
   if (!begin.starts_with('<')) return {};
   if (begin.contains("schemas-microsoft-com:office:spreadsheet") && begin.starts_with("<?xml"))
-    return "this workbook is in the Excel 2003 XML format. Open it and save it as .xlsx.";
+    return {"this workbook is in the Excel 2003 XML format", "Open it and save it as .xlsx."};
   if (begin.contains("opendocument"))
-    return "this workbook is in the flat OpenDocument XML format (.fods). Open it and save it as .ods.";
+    return {"this workbook is in the flat OpenDocument XML format (.fods)", "Open it and save it as .ods."};
   for (const std::string_view tag : {"<html", "<!doctype html", "<table", "<head", "<meta", "<style", "<div"})
     if (begin.contains(tag))
-      return "this file is a web page (HTML), even if its name ends in .xls. Open it in Excel or LibreOffice and save "
-             "it as .xlsx.";
-  return begin.starts_with("<?xml") ? "this file is XML, not a spreadsheet. Use an .xlsx, .ods or CSV file." : "";
+      return {"this file is a web page (HTML), even if its name ends in .xls",
+              "Open it in Excel or LibreOffice and save it as .xlsx."};
+  if (!begin.starts_with("<?xml")) return {};
+  return {"this file is XML, not a spreadsheet", "Use an .xlsx, .ods or CSV file."};
 }
 
 bool is_lock_file(std::string_view bytes, std::string_view name) {
@@ -97,7 +102,7 @@ bool is_lock_file(std::string_view bytes, std::string_view name) {
 }  // namespace
 
 std::optional<Error> unsupported_file_error(std::string_view bytes, std::string_view name) {
-  std::string_view message;
+  UnsupportedFile message;
   const auto kind = std::ranges::find_if(kMagicBytes, [&](const MagicBytes& one) {
     return bytes.size() > one.at && bytes.substr(one.at).starts_with(one.bytes);
   });
@@ -109,8 +114,8 @@ std::optional<Error> unsupported_file_error(std::string_view bytes, std::string_
     message = kind->message;
   else
     message = markup_message(bytes);
-  if (message.empty()) return std::nullopt;
-  return Error{Reason::BAD_REQUEST, "file", std::string(message)};
+  if (message.cause.empty()) return std::nullopt;
+  return Error{Reason::BAD_REQUEST, "file", message.cause, message.remedy};
 }
 
 }  // namespace kimberlite::registers

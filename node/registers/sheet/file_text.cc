@@ -30,9 +30,8 @@ Result<std::string> convert(std::string_view bytes, const std::string& encoding)
   const bool is_name = encoding.find('/') == std::string::npos;
   const iconv_t opened = ::iconv_open("UTF-8", is_name ? encoding.c_str() : "none");
   if (reinterpret_cast<std::intptr_t>(opened) == -1) {
-    return fail(Reason::BAD_REQUEST, "--encoding",
-                "the encoding \"" + encoding +
-                    "\" is not supported on this machine. Use a name such as windows-1252 or windows-1251.");
+    return fail(Reason::BAD_REQUEST, "--encoding", "the encoding \"" + encoding + "\" is not supported on this machine",
+                "Use a name such as windows-1252 or windows-1251.");
   }
   const Conversion conversion(opened);
   std::string input(bytes);  // iconv takes a non-const pointer, although it does not modify the input
@@ -47,9 +46,8 @@ Result<std::string> convert(std::string_view bytes, const std::string& encoding)
     text.append(buffer.data(), buffer.size() - space_left);
     if (done == static_cast<std::size_t>(-1) && errno != E2BIG) {
       const auto line = 1 + std::ranges::count(text, '\n');
-      return fail(
-          Reason::BAD_REQUEST, "line " + std::to_string(line),
-          "this line is not valid " + encoding + " text. Name the file's actual encoding, or save the file as UTF-8.");
+      return fail(Reason::BAD_REQUEST, "line " + std::to_string(line), "this line is not valid " + encoding + " text",
+                  "Name the file's actual encoding, or save the file as UTF-8.");
     }
   }
   return text;
@@ -65,9 +63,8 @@ bool is_unmarked_utf16(std::string_view bytes) {
 Result<std::string> text_of_file(std::string_view bytes, const std::string& encoding, std::string_view name) {
   if (auto fault = unsupported_file_error(bytes, name)) return std::unexpected(std::move(*fault));
   if (is_archive(bytes))
-    return fail(
-        Reason::BAD_REQUEST, "file",
-        "this file is a workbook or another archive, not a text file. Save the sheet as CSV (\"CSV UTF-8\" in Excel).");
+    return fail(Reason::BAD_REQUEST, "file", "this file is a workbook or another archive, not a text file",
+                "Save the sheet as CSV (\"CSV UTF-8\" in Excel).");
   std::string from = encoding;
   if (from.empty() && (bytes.starts_with(kUtf16LittleMark) || bytes.starts_with(kUtf16BigMark))) from = "UTF-16";
   if (from.empty() && is_unmarked_utf16(bytes)) from = bytes[0] == '\0' ? "UTF-16BE" : "UTF-16LE";

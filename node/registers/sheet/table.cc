@@ -100,20 +100,20 @@ Header find_header(const std::vector<Row>& rows) {
 
 Result<Table> table_of(std::vector<Row> rows, const Header& header) {
   if (header.filled == 0)
-    return fail(Reason::BAD_REQUEST, "file",
-                "the file has no row of column headings. Add the headings as the first row.");
+    return fail(Reason::BAD_REQUEST, "file", "the file has no row of column headings",
+                "Add the headings as the first row.");
   if (header.lost) {
     return fail(Reason::BAD_REQUEST, "line " + std::to_string(*header.lost),
                 "this row would be skipped, because it is above the column headings on line " +
-                    std::to_string(rows[header.row].line) + ". Move the headings to the first row.");
+                    std::to_string(rows[header.row].line),
+                "Move the headings to the first row.");
   }
   Table table;
   const auto names = rows.begin() + static_cast<std::ptrdiff_t>(header.row);
   for (const auto& cell : names->cells) {
     if (!is_utf8(cell)) {
-      return fail(Reason::NOT_UTF8, "header",
-                  "the column headings are not valid UTF-8. Save the file as \"CSV UTF-8\", or name its encoding, as "
-                  "in --encoding windows-1252.");
+      return fail(Reason::NOT_UTF8, "header", "the column headings are not valid UTF-8",
+                  "Save the file as \"CSV UTF-8\", or name its encoding, as in --encoding windows-1252.");
     }
     table.names.emplace_back(trimmed(cell));
   }
@@ -143,8 +143,8 @@ Result<Table> table_of_text(std::string_view text) {
   // A file with broken quotes may fail under its real separator, but parse as a single column under another one. Report
   // the quoting error in that case.
   if (!header || (fault && !header->has_event_column && header->filled < 2))
-    return std::unexpected(fault.value_or(Error{
-        Reason::BAD_REQUEST, "file", "the file has no row of column headings. Add the headings as the first row."}));
+    return std::unexpected(fault.value_or(Error{Reason::BAD_REQUEST, "file", "the file has no row of column headings",
+                                                "Add the headings as the first row."}));
   TRY_ASSIGN(auto rows, parse_csv(text, separator));
   auto table = table_of(std::move(rows), *header);
   if (table) table->separator = separator;
@@ -171,9 +171,8 @@ Result<void> make_rectangular(Table& table) {
   std::size_t width = table.names.size();
   for (const Row& row : table.rows) width = std::max(width, row.cells.size());
   if (width * table.rows.size() > kCellsMax) {
-    return fail(Reason::BAD_REQUEST, "file",
-                "the sheet spans more than " + std::to_string(kCellsMax) +
-                    " cells. Remove any content far to the right of the table, or split the sheet.");
+    return fail(Reason::BAD_REQUEST, "file", "the sheet spans more than " + std::to_string(kCellsMax) + " cells",
+                "Remove any content far to the right of the table, or split the sheet.");
   }
   table.names.resize(width);
   for (Row& row : table.rows) row.cells.resize(width);
@@ -200,10 +199,11 @@ Result<Table> table_of_workbook(std::string_view bytes, const std::string& wante
     header = found;
   }
   if (chosen == nullptr) {
-    return fail(Reason::BAD_REQUEST, "sheet",
-                wanted.empty()
-                    ? "all sheets of this workbook are empty. Check that it is the right file."
-                    : "the workbook has no sheet \"" + wanted + "\". Choose one of " + in_quotes(visible) + ".");
+    return fail(
+        Reason::BAD_REQUEST, "sheet",
+        wanted.empty()
+            ? Explanation("all sheets of this workbook are empty", "Check that it is the right file.")
+            : Explanation("the workbook has no sheet \"" + wanted + "\"", "Choose one of " + in_quotes(visible) + "."));
   }
   const std::string text = text_in_one_column(*chosen);
   auto table = text.empty() ? table_of(std::move(chosen->rows), header) : table_of_text(text);

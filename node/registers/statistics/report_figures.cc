@@ -17,7 +17,7 @@ Result<void> add_figures(Figures& sums, const Figures& more) {
   constexpr Figures kSumsMax{std::numeric_limits<std::int32_t>::max(), std::int64_t{1} << 50, std::int64_t{1} << 50};
   for (std::size_t at = 0; at < sums.size(); ++at) {
     if (more.at(at) > kSumsMax.at(at) - sums.at(at))
-      return fail(Reason::BAD_AMOUNT, std::string(kFigures.at(at)), "the figure is too large. Check its unit.");
+      return fail(Reason::BAD_AMOUNT, std::string(kFigures.at(at)), "the figure is too large", "Check its unit.");
     sums.at(at) += more.at(at);
   }
   return {};
@@ -94,13 +94,14 @@ void ReportFigures::compare_totals(SheetReading& reading) const {
 
 Result<v1::StatsProduction> ReportFigures::production(const std::string& period) const {
   if (quarters_.contains(0) && quarters_.size() > 1) {
-    return fail(Reason::BAD_DATES, "period",
-                "the table has rows both for " + period + " and for its quarters. Keep only one of the two.");
+    return fail(Reason::BAD_DATES, "period", "the table has rows both for " + period + " and for its quarters",
+                "Keep only one of the two.");
   }
   if (quarters_.size() == 1 && !quarters_.contains(0)) {
     return fail(Reason::BAD_DATES, "period",
                 absl::StrCat("production is reported by half-year, but the table has only quarter ", *quarters_.begin(),
-                             " of ", period, ". Add a row for the other quarter."));
+                             " of ", period),
+                "Add a row for the other quarter.");
   }
   v1::StatsProduction report;
   report.set_period(period);

@@ -58,19 +58,19 @@ Result<WrittenPeriod> RowPeriods::as_written(const Row& row) const {
     auto part = parse_written_period(cell);
     if (part && part->kind == Kind::kNumbered && key == "half_year") part->kind = Kind::kHalfYear;
     if (!part || part->kind == Kind::kMonth || (part->kind == Kind::kNumbered && key == "year"))
-      return fail(Reason::BAD_DATES, std::string(key),
-                  quoted_excerpt(cell) + " is not a year, half-year or quarter. Write it like 2026, 2026H1 or 2026Q3.");
+      return fail(Reason::BAD_DATES, std::string(key), quoted_excerpt(cell) + " is not a year, half-year or quarter",
+                  "Write it like 2026, 2026H1 or 2026Q3.");
     const bool same_part =
         part->number == period.number && (part->kind == period.kind || part->kind == Kind::kNumbered);
     if ((part->year != 0 && period.year != 0 && part->year != period.year) ||
         (part->number != 0 && period.number != 0 && !same_part))
-      return fail(Reason::BAD_DATES, std::string(key),
-                  "the row names two different periods. Correct the row, or ignore one of the columns.");
+      return fail(Reason::BAD_DATES, std::string(key), "the row names two different periods",
+                  "Correct the row, or ignore one of the columns.");
     period.year = std::max(period.year, part->year);
     if (period.number == 0) period = {period.year, part->kind, part->number};
   }
   if (period.year == 0)
-    return fail(Reason::BAD_DATES, "period", "the row has no year. Write its period like 2026H1 or 2026Q3.");
+    return fail(Reason::BAD_DATES, "period", "the row has no year", "Write its period like 2026H1 or 2026Q3.");
   return period;
 }
 
@@ -78,7 +78,7 @@ Result<WrittenPeriod> RowPeriods::period_of(const Row& row, bool is_production) 
   TRY_ASSIGN(auto period, as_written(row));
   if (period.kind == Kind::kNumbered) period.kind = is_production ? production_parts_ : Kind::kQuarter;
   if (period.kind == Kind::kHalfYear && period.number > 2)
-    return fail(Reason::BAD_DATES, "period", "a year has only two half-years. Write 1 or 2.");
+    return fail(Reason::BAD_DATES, "period", "a year has only two half-years", "Write 1 or 2.");
   return period;
 }
 

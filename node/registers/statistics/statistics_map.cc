@@ -296,16 +296,16 @@ void add_fixed_answers(const Table& table, RegisterMap& answers) {
 
 Result<void> check_statistics_shape(const Table& table, const RegisterMap& known, const std::string& event) {
   const auto refuse = [](const std::string& cause, const std::string& fix) {
-    return fail(Reason::BAD_REQUEST, "header", cause + " " + std::string(kPeriodsOfReports) + " " + fix);
+    return fail(Reason::BAD_REQUEST, "header", cause, std::string(kPeriodsOfReports) + " " + fix);
   };
   const std::vector<std::string> keys = keys_of_columns(table, known);
   if (has_year_columns(table))
-    return refuse("these statistics have a column for each year, and yearly trade cannot be imported.",
+    return refuse("these statistics have a column for each year, and yearly trade cannot be imported",
                   "Use a table with one row for each period, and a column \"Period\".");
   if (std::ranges::count(keys, "month") > 0)
-    return refuse("these statistics are by month, which cannot be imported.", "Add up the months of each period.");
+    return refuse("these statistics are by month, which cannot be imported", "Add up the months of each period.");
   if (std::ranges::none_of(keys, is_period_key))
-    return refuse("these statistics have no column for the period.",
+    return refuse("these statistics have no column for the period",
                   "Add a column \"Period\" with values such as 2026Q1 or 2026H1.");
   const auto events = events_of(table, keys, known);
   const bool only_trade = event.empty() ? events == std::set{kTradeEvent} : event == kTradeEvent;
@@ -314,7 +314,7 @@ Result<void> check_statistics_shape(const Table& table, const RegisterMap& known
   const std::string column =
       flow == keys.end() ? ""
                          : " (see the column \"" + table.names[static_cast<std::size_t>(flow - keys.begin())] + "\")";
-  return refuse("these statistics are yearly trade" + column + ", which cannot be imported.",
+  return refuse("these statistics are yearly trade" + column + ", which cannot be imported",
                 "Use a table with one row for each quarter, and a column \"Quarter\".");
 }
 

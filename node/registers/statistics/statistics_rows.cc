@@ -158,7 +158,8 @@ class StatisticsReader {
     Report& report = report_for(std::move(next), row);
     if (added) added = add_row(written, row, parts, report);
     if (added || report.fault) return;
-    if (row.line != report.line) added.error().message.insert(0, "line " + std::to_string(row.line) + ": ");
+    if (row.line != report.line)
+      added.error().message = added.error().message.prefixed("line " + std::to_string(row.line) + ": ");
     report.fault = added.error();
   }
 
@@ -180,7 +181,7 @@ class StatisticsReader {
     const std::string text = text_of(row, "actor");
     if (!has("actor") && text.empty()) return std::string();
     if (text.empty())
-      return fail(Reason::BAD_REQUEST, "actor", "the row names no country. Enter one, such as Botswana.");
+      return fail(Reason::BAD_REQUEST, "actor", "the row names no country", "Enter one, such as Botswana.");
     const auto country = country_of(text, options_.participants);
     if (!country) return std::unexpected(unknown_value({"", "actor"}, text, "unknown_country", reading_));
     // A member state's own figures are not those of the participant that represents it, so it keeps its own code.
@@ -193,16 +194,16 @@ class StatisticsReader {
     TRY_ASSIGN(auto period, periods_.period_of(row, flow == kProductionFlow));
     if (!flow.empty() && flow != kProductionFlow && period.kind != WrittenPeriod::Kind::kQuarter)
       return fail(Reason::BAD_DATES, "period",
-                  "trade is reported by quarter, so figures for " + period_name(period) +
-                      " cannot be imported. Use one row for each quarter.");
+                  "trade is reported by quarter, so figures for " + period_name(period) + " cannot be imported",
+                  "Use one row for each quarter.");
     if (report.event == kProductionEvent && period.kind == WrittenPeriod::Kind::kQuarter)
       period = {period.year, WrittenPeriod::Kind::kHalfYear, (period.number + 1) / 2};
     report.period = period_name(period);
     if (!flow.empty()) return {};
     if (const std::string text = text_of(row, "flow"); !text.empty() && is_own(report.actor))
       return std::unexpected(unknown_choice("flow", text, {kFlows.begin(), kFlows.end()}, reading_));
-    return fail(Reason::BAD_REQUEST, "flow",
-                quoted_excerpt(text_of(row, "flow")) + " is not a flow. Write Production, Export or Import.");
+    return fail(Reason::BAD_REQUEST, "flow", quoted_excerpt(text_of(row, "flow")) + " is not a flow",
+                "Write Production, Export or Import.");
   }
 
   /// Returns the report that the row belongs to, and adds `next` if there is none yet. A row that identifies no report
@@ -230,7 +231,7 @@ class StatisticsReader {
       if (places.at(at) == columns_.all().size() || (at == 0 && report.event == kProductionEvent)) continue;
       const auto& [label, key, field, is_detail] = columns_.all()[places.at(at)];
       if (row.is_merged(places.at(at)))
-        return fail(Reason::BAD_AMOUNT, key, "one cell is merged across several rows. Enter each row's own figure.");
+        return fail(Reason::BAD_AMOUNT, key, "one cell is merged across several rows", "Enter each row's own figure.");
       if (columns_.value(row, places.at(at)).empty()) {
         if (answer_in(reading_.map.empty, label) == "none") continue;
         if (is_own(report.actor) && !reading_.map.empty.contains(label))
@@ -241,7 +242,7 @@ class StatisticsReader {
                         "Some cells in this column are empty. Answer \"none\" to report zero for them.",
                         {"none"},
                         false});
-        return fail(Reason::BAD_AMOUNT, key, "the cell is empty. Enter the figure, or 0.");
+        return fail(Reason::BAD_AMOUNT, key, "the cell is empty", "Enter the figure, or 0.");
       }
       const auto amount = columns_.amount(row, places.at(at));
       if (!amount) return fail(amount.error().reason, key, amount.error().message);
@@ -258,11 +259,11 @@ class StatisticsReader {
     figures.details.append(figures.is_total ? "" : partner).append("\n").append(code);
     const bool needs_code = has("partner") ? !figures.is_total : has("hs");
     if ((needs_code || !figures.hs.empty()) && std::ranges::count(kRoughCodes, figures.hs) == 0)
-      return fail(Reason::FIELD_OUT_OF_RANGE, "hs",
-                  quoted_excerpt(code) + " is not an HS code of rough diamonds. Use 710210, 710221 or 710231.");
+      return fail(Reason::FIELD_OUT_OF_RANGE, "hs", quoted_excerpt(code) + " is not an HS code of rough diamonds",
+                  "Use 710210, 710221 or 710231.");
     if (!has("partner") || figures.is_total) return {};
     if (partner.empty())
-      return fail(Reason::BAD_REQUEST, "partner", "the row names no trading partner. Enter one, such as India.");
+      return fail(Reason::BAD_REQUEST, "partner", "the row names no trading partner", "Enter one, such as India.");
     const auto country = known_country_of(partner, options_.participants);
     if (!country) return std::unexpected(unknown_value({"", "partner"}, partner, "unknown_country", reading_));
     if (std::string notice = representation_notice(*country, options_.participants); !notice.empty())
@@ -333,8 +334,8 @@ class StatisticsReader {
                     {std::string(kJoin), std::string(kReject)},
                     false});
     }
-    return fail(Reason::BAD_REQUEST, "period",
-                "an earlier row has figures for the same period. Keep one of the rows, or add them up.");
+    return fail(Reason::BAD_REQUEST, "period", "an earlier row has figures for the same period",
+                "Keep one of the rows, or add them up.");
   }
 
   /// Returns true if the user confirmed that a row which equals the sum of the others is no total. Otherwise asks.
@@ -358,9 +359,10 @@ class StatisticsReader {
     for (Report& report : reports_)
       if (const auto line = unplaced_lines_.find({report.actor, report.event});
           line != unplaced_lines_.end() && !report.fault)
-        report.fault = Error{Reason::BAD_DATES, "period",
-                             "line " + std::to_string(line->second) +
-                                 " may belong to this report, but its period cannot be read. Correct that line."};
+        report.fault =
+            Error{Reason::BAD_DATES, "period",
+                  "line " + std::to_string(line->second) + " may belong to this report, but its period cannot be read",
+                  "Correct that line."};
   }
 
   /// A report of trade states both exports and imports, so a table with only one of them would report zero for the
@@ -396,8 +398,8 @@ class StatisticsReader {
     if (report.fault) return std::unexpected(*report.fault);
     if (const std::uint64_t line = report.figures.line_of_unmarked_total(); line != 0 && !accepts_sums(report, line))
       return fail(Reason::BAD_AMOUNT, "carats",
-                  "line " + std::to_string(line) + " equals the sum of the other rows of " + report.period +
-                      ". If it is their total, remove it or write Total in it.");
+                  "line " + std::to_string(line) + " equals the sum of the other rows of " + report.period,
+                  "If it is their total, remove it or write Total in it.");
     const bool is_year = report.period.size() == 4;
     if (!is_year && !report.source.empty())
       reading_.notices.insert("The ledger records a source only for whole years, so it is left out of other reports");

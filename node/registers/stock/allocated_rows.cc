@@ -46,7 +46,8 @@ std::optional<Error> unread_source_fault(const std::string& own_number, const Ro
     if (!number.empty() && number != own_number)
       return Error{Reason::BAD_REQUEST, std::string(kSourcesKey),
                    absl::StrCat("the ignored column ", quoted_excerpt(column.label), " names ", number,
-                                ", so no sources are allocated. Assign that column to \"sources\", or remove it.")};
+                                ", so no sources are allocated"),
+                   "Assign that column to \"sources\", or remove it."};
   }
   return std::nullopt;
 }

@@ -162,8 +162,8 @@ Result<void> map_write_offs(const Table& table, const RegisterMap& known, SheetR
   if (!can_allocate(reading.rules_version))
     return fail(Reason::BAD_REQUEST, "file",
                 absl::StrCat("this sheet lists write-offs, which need rules version 5, but the network uses version ",
-                             reading.rules_version,
-                             ", or its nodes are offline. Import the file once `kimberlite status` shows version 5."));
+                             reading.rules_version, ", or its nodes are offline"),
+                "Import the file once `kimberlite status` shows version 5.");
   RegisterMap& map = reading.map = known;
   map.event = kWriteOffEvent;
   map.columns.clear();

@@ -51,14 +51,14 @@ Error unknown_write_off_kind(const std::string& cell, SheetReading& reading) {
 /// Returns the error for a row that lacks the value, or nullopt if the value is optional.
 std::optional<Error> missing_write_off_value(const std::string& key) {
   if (key == "carats")
-    return Error{Reason::BAD_AMOUNT, key,
-                 "the row has no rough weight, and a polished weight never replaces it. Enter the weight before "
-                 "polishing in a column \"Rough carats\"."};
+    return Error{Reason::BAD_AMOUNT, key, "the row has no rough weight, and a polished weight never replaces it",
+                 "Enter the weight before polishing in a column \"Rough carats\"."};
   if (key == kWriteOffDateKey)
-    return Error{Reason::BAD_DATES, key,
-                 "the row has no date. Enter a day, or a month such as March 2027, in a column \"Date\"."};
+    return Error{Reason::BAD_DATES, key, "the row has no date",
+                 "Enter a day, or a month such as March 2027, in a column \"Date\"."};
   if (key != "kind") return std::nullopt;
-  return Error{Reason::BAD_REQUEST, key, "the row has no reason. Enter one, such as polished, in a column \"Reason\"."};
+  return Error{Reason::BAD_REQUEST, key, "the row has no reason",
+               "Enter one, such as polished, in a column \"Reason\"."};
 }
 
 class WriteOffReader {
@@ -93,8 +93,8 @@ class WriteOffReader {
         columns_.amount(row, weight).value_or(1) == 0)
       return reading_.skip(row.line, "no_figures");
     if (row.is_merged(weight)) {
-      const Error fault{Reason::BAD_AMOUNT, "carats",
-                        "one cell is merged across several rows. Unmerge it and enter each row's own weight."};
+      const Error fault{Reason::BAD_AMOUNT, "carats", "one cell is merged across several rows",
+                        "Unmerge it and enter each row's own weight."};
       reject_line(line, fault);
       if (!lines.empty()) reject_line(lines.back(), fault);
     }
@@ -188,8 +188,8 @@ class WriteOffReader {
       cell = write_off_kind_of(cell);
     }
     if (key == "cause" && mentions_cancellation(cell))
-      return Error{Reason::BAD_REQUEST, key,
-                   "the remark mentions a cancellation. Remove the row, or reword the remark."};
+      return Error{Reason::BAD_REQUEST, key, "the remark mentions a cancellation",
+                   "Remove the row, or reword the remark."};
     const auto* field = column_field(event_, key);
     auto value = value_of_cell(field, cell);
     if (!value) return value.error();

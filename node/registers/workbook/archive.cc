@@ -21,9 +21,6 @@ constexpr std::size_t kPieceBytes = std::size_t{64} * 1024;
 /// The memory limit for expat, which buffers each whole tag, the stack of open tags and every distinct name.
 constexpr std::size_t kParserBytesMax = std::size_t{4} * 1024 * 1024;
 
-constexpr std::string_view kDamaged =
-    "this workbook is damaged. Open it in the program that created it, and save it again.";
-
 /// Bytes that expat has allocated on this thread. Its allocation callbacks take no context, so this cannot be per
 /// parser.
 thread_local std::size_t parser_bytes = 0;
@@ -197,9 +194,8 @@ void forward_text(void* data, const char* text, int size) {
 void refuse_document_type(void* data, const char* /*name*/, const char* /*system*/, const char* /*known_as*/,
                           int /*has_internal_subset*/) {
   PartReading& reading = PartReading::of(data);
-  reading.fault = workbook_fault(
-      "this workbook contains an XML DOCTYPE declaration, which is not allowed. Copy the rows that you need into a new "
-      "workbook.");
+  reading.fault = workbook_fault("this workbook contains an XML DOCTYPE declaration, which is not allowed",
+                                 "Copy the rows that you need into a new workbook.");
   reading.stop_after_fault();
 }
 
@@ -211,23 +207,27 @@ struct ClosePart {
   void operator()(zip_file_t* file) const { zip_fclose(file); }
 };
 
+Error damaged_workbook() {
+  return workbook_fault("this workbook is damaged", "Open it in the program that created it, and save it again.");
+}
+
 Error part_fault(int code) {
   const bool locked = code == ZIP_ER_NOPASSWD || code == ZIP_ER_WRONGPASSWD || code == ZIP_ER_ENCRNOTSUPP;
-  return workbook_fault(locked ? "this archive is protected by a password. Extract it and use the file inside."
-                               : std::string(kDamaged));
+  return locked ? workbook_fault("this archive is protected by a password", "Extract it and use the file inside.")
+                : damaged_workbook();
 }
 
 }  // namespace
 
-Error workbook_fault(std::string message) {
-  return {Reason::BAD_REQUEST, "file", std::move(message)};
+Error workbook_fault(std::string_view cause, std::string_view remedy) {
+  return {Reason::BAD_REQUEST, "file", cause, remedy};
 }
 
 Error unpacked_too_large() {
   return workbook_fault("this workbook unpacks to more than " + std::to_string(kUnpackedBytesMax / (1024 * 1024)) +
-                        " MB or " + std::to_string(kElementsMax) + " XML elements. The limit is " +
-                        std::to_string(kRowsMax) +
-                        " rows, and fewer if the rows are wide. Split it into smaller workbooks.");
+                            " MB or " + std::to_string(kElementsMax) + " XML elements",
+                        "The limit is " + std::to_string(kRowsMax) +
+                            " rows, and fewer if the rows are wide. Split it into smaller workbooks.");
 }
 
 std::string_view without_prefix(std::string_view name) {
@@ -252,8 +252,9 @@ bool PartAttributes::flag(std::string_view name, bool otherwise) const {
 
 Result<void> add_text(std::string& text, std::string_view more) {
   if (text.size() + more.size() > kCellBytesMax)
-    return std::unexpected(workbook_fault("a cell of this workbook has more than " + std::to_string(kCellBytesMax) +
-                                          " bytes of text. Shorten that cell."));
+    return std::unexpected(
+        workbook_fault("a cell of this workbook has more than " + std::to_string(kCellBytesMax) + " bytes of text",
+                       "Shorten that cell."));
   text += more;
   return {};
 }
@@ -274,15 +275,15 @@ Result<WorkbookArchive> WorkbookArchive::open(std::string_view bytes) {
   std::size_t parts = 0;
   for (std::size_t at = bytes.find(kFileEntry); at != std::string_view::npos; at = bytes.find(kFileEntry, at + 1))
     if (++parts > kPartsMax)
-      return std::unexpected(
-          workbook_fault("this archive has more than " + std::to_string(kPartsMax) +
-                         " files, which is too many for a workbook. Use an .xlsx, .ods or CSV file."));
+      return std::unexpected(workbook_fault(
+          "this archive has more than " + std::to_string(kPartsMax) + " files, which is too many for a workbook",
+          "Use an .xlsx, .ods or CSV file."));
   zip_error_t error{};
   zip_source_t* source = zip_source_buffer_create(bytes.data(), bytes.size(), 0, &error);
   zip_t* archive = source == nullptr ? nullptr : zip_open_from_source(source, ZIP_RDONLY, &error);
   if (archive == nullptr) {
     zip_source_free(source);
-    return std::unexpected(workbook_fault(std::string(kDamaged)));
+    return std::unexpected(damaged_workbook());
   }
   return WorkbookArchive(archive);
 }
@@ -315,8 +316,8 @@ std::string WorkbookArchive::part_ending(std::string_view ending) const {
 Result<void> WorkbookArchive::unpack(const std::string& part, const std::function<bool(std::string_view)>& take) {
   const auto found = parts_.find(normalized_part_name(part));
   if (found == parts_.end())
-    return std::unexpected(workbook_fault("this workbook is damaged, because its part \"" + part +
-                                          "\" is missing. Open it in the program that created it, and save it again."));
+    return std::unexpected(workbook_fault("this workbook is damaged, because its part \"" + part + "\" is missing",
+                                          "Open it in the program that created it, and save it again."));
   const std::unique_ptr<zip_file_t, ClosePart> file(zip_fopen_index(archive_.get(), found->second, 0));
   if (!file) return std::unexpected(part_fault(zip_error_code_zip(zip_get_error(archive_.get()))));
   std::string piece(kPieceBytes, '\0');
@@ -356,8 +357,8 @@ Result<void> WorkbookArchive::read(const std::string& part, PartReader& reader) 
   if (reading.fault) return std::unexpected(*reading.fault);
   if (!is_valid)
     return std::unexpected(
-        workbook_fault("this workbook is damaged, because its part \"" + part +
-                       "\" is not valid XML. Open it in the program that created it, and save it again."));
+        workbook_fault("this workbook is damaged, because its part \"" + part + "\" is not valid XML",
+                       "Open it in the program that created it, and save it again."));
   return {};
 }
 

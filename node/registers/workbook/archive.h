@@ -26,7 +26,7 @@ inline constexpr std::size_t kElementsMax = 50'000'000;
 inline constexpr std::size_t kCellBytesMax = std::size_t{1024} * 1024;
 
 /// Returns a BAD_REQUEST error for the field "file".
-Error workbook_fault(std::string message);
+Error workbook_fault(std::string_view cause, std::string_view remedy);
 /// Returns the error for a workbook that exceeds kUnpackedBytesMax or kElementsMax.
 Error unpacked_too_large();
 

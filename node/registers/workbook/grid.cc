@@ -18,7 +18,7 @@ bool spend_budget(std::size_t& left, std::size_t amount) {
 
 Result<void> budget_exceeded() {
   return std::unexpected(
-      workbook_fault("this workbook has too many cells or too much text. Split it into smaller workbooks."));
+      workbook_fault("this workbook has too many cells or too much text", "Split it into smaller workbooks."));
 }
 
 std::uint64_t cell_position(std::uint64_t line, std::size_t column) {
@@ -28,8 +28,9 @@ std::uint64_t cell_position(std::uint64_t line, std::size_t column) {
 }  // namespace
 
 Error too_many_workbook_rows() {
-  return workbook_fault("this workbook has too many rows. The limit is " + std::to_string(kRowsMax) +
-                        " rows in all sheets together, including hidden ones. Split it into smaller workbooks.");
+  return workbook_fault("this workbook has too many rows",
+                        "The limit is " + std::to_string(kRowsMax) +
+                            " rows in all sheets together, including hidden ones. Split it into smaller workbooks.");
 }
 
 void TextStrike::add_run(std::string_view text, std::optional<bool> struck) {
@@ -55,9 +56,8 @@ Result<void> GridBuilder::put(std::uint64_t line, std::size_t column, CellValue 
   if (is_blank_text(value.text)) return {};
   const std::uint64_t last = grid_.rows.empty() ? 0 : grid_.rows.back().line;
   if (line < std::max<std::uint64_t>(last, 1) || line > kLinesMax || column >= kColumnsMax)
-    return std::unexpected(
-        workbook_fault("this workbook is damaged, because a cell has an invalid position. Open it in the program that "
-                       "created it, and save it again."));
+    return std::unexpected(workbook_fault("this workbook is damaged, because a cell has an invalid position",
+                                          "Open it in the program that created it, and save it again."));
   if (line != last) {
     if (!spend_budget(budget_.rows, 1)) return std::unexpected(too_many_workbook_rows());
     const std::size_t cells = grid_.rows.empty() ? 0 : grid_.rows.back().cells.size();
@@ -104,8 +104,8 @@ void GridBuilder::expand_repetitions() {
 Result<void> GridBuilder::comment(std::uint64_t line, std::string text) {
   if (is_blank_text(text)) return {};
   if (!spend_budget(budget_.comments, 1))
-    return std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kCommentsMax) +
-                                          " comments. Split it into smaller workbooks."));
+    return std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kCommentsMax) + " comments",
+                                          "Split it into smaller workbooks."));
   if (!spend_budget(budget_.text_bytes, text.size())) return budget_exceeded();
   grid_.comments.push_back({.line = line, .text = std::move(text)});
   return {};

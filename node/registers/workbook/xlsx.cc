@@ -25,8 +25,8 @@ constexpr const char* kUsualBookPart = "xl/workbook.xml";
 
 Result<void> check_list(std::size_t size) {
   if (size < kListMax) return {};
-  return std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kListMax) +
-                                        " sheets or styles. Copy the rows that you need into a new workbook."));
+  return std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kListMax) + " sheets or styles",
+                                        "Copy the rows that you need into a new workbook."));
 }
 
 /// Reads a .rels part, which lists the parts that another part refers to.
@@ -210,7 +210,7 @@ class SharedStrings : public PartReader {
     ends_.push_back(static_cast<std::uint32_t>(all_.size()));
     strikes_.push_back(item.strike);
     if (all_.size() > GridBudget{}.text_bytes || ends_.size() > GridBudget{}.cells)
-      check(std::unexpected(workbook_fault("this workbook has too much text. Split it into smaller workbooks.")));
+      check(std::unexpected(workbook_fault("this workbook has too much text", "Split it into smaller workbooks.")));
   }
 
   [[nodiscard]] std::optional<std::string_view> at(std::size_t number) const {
@@ -391,9 +391,8 @@ class SheetCells : public PartReader {
       const std::size_t number = number_in(stored, SIZE_MAX);
       const auto text = context_.texts.at(number);
       if (!text)
-        return std::unexpected(
-            workbook_fault("this workbook is damaged, because the text of a cell is missing. Open it in the program "
-                           "that created it, and save it again."));
+        return std::unexpected(workbook_fault("this workbook is damaged, because the text of a cell is missing",
+                                              "Open it in the program that created it, and save it again."));
       rich = {.text = std::string(*text), .strike = context_.texts.strike_at(number)};
     }
     return CellValue{.text = std::move(rich.text), .struck = rich.strike.is_struck(cell.has_struck_font)};

@@ -26,9 +26,8 @@ constexpr const char* kKeyProgram = "age-keygen";
 
 Result<std::filesystem::path> find_age(const std::string& name = "age") {
   if (auto program = find_program(name)) return *std::move(program);
-  return fail(Reason::NOT_FOUND, name,
-              "an encrypted backup needs this program, which is not on the PATH. Install it, for example with `apt-get "
-              "install age`.");
+  return fail(Reason::NOT_FOUND, name, "an encrypted backup needs this program, which is not on the PATH",
+              "Install it, for example with `apt-get install age`.");
 }
 
 /// Returns the descriptor of a file that exists only in memory, positioned at its start.
@@ -80,8 +79,7 @@ Result<void> run_age(AgeRun run, const Sink& sink) {
   const bool succeeded = exits_successfully(*child);
   TRY(received);
   if (succeeded) return {};
-  return fail(Reason::STORE_IO, run.subject,
-              absl::StrCat("`age` failed (", first_line_of(errors), "). ", std::string(run.advice)));
+  return fail(Reason::STORE_IO, run.subject, absl::StrCat("`age` failed (", first_line_of(errors), ")"), run.advice);
 }
 
 AgeRun encryption_to(const Recipients& recipients, std::string_view input) {
@@ -109,8 +107,8 @@ Result<Recipients> read_recipients(const std::filesystem::path& file) {
   const auto is_public = [](const std::string& key) { return key.starts_with("age1") || key.starts_with("ssh-"); };
   if (recipients.empty() || !std::ranges::all_of(recipients, is_public))
     return fail(Reason::BAD_REQUEST, file.string(),
-                "a recipients file must contain only public keys, one on each line, such as age1.... Print the public "
-                "key of an identity file with `age-keygen -y`.");
+                "a recipients file must contain only public keys, one on each line, such as age1...",
+                "Print the public key of an identity file with `age-keygen -y`.");
   std::ranges::sort(recipients);
   TRY(digest_of(encrypted_bytes(recipients, "")));
   return recipients;

@@ -39,9 +39,10 @@ Result<bool> was_decrypted(const std::filesystem::path& folder, const Digests& f
     if (has_ciphertext && !has_plaintext) still_encrypted = stored_name(file, true);
   }
   if (!has_replaced_file || still_encrypted.empty()) return has_replaced_file;
-  return fail(Reason::BAD_REQUEST, folder.string(),
-              "only some files of this encrypted backup have been decrypted, and " + still_encrypted.string() +
-                  " has not. Decrypt the others too, or use the original backup with --identity.");
+  return fail(
+      Reason::BAD_REQUEST, folder.string(),
+      "only some files of this encrypted backup have been decrypted, and " + still_encrypted.string() + " has not",
+      "Decrypt the others too, or use the original backup with --identity.");
 }
 
 }  // namespace
@@ -60,9 +61,9 @@ Result<Backup> Backup::open(const std::filesystem::path& folder, std::optional<A
   const auto list = read_file(folder / kDigestsFile);
   if (!list && list.error().reason == Reason::NOT_FOUND)
     return fail(Reason::NOT_FOUND, folder.string(),
-                "this is not a backup, because it has no file " + std::string(kDigestsFile) +
-                    ". Give the folder of one backup that `kimberlited backup` wrote, and run the command as a user "
-                    "who can read it.");
+                "this is not a backup, because it has no file " + std::string(kDigestsFile),
+                "Give the folder of one backup that `kimberlited backup` wrote, and run the command as a user who can "
+                "read it.");
   TRY(list);
   Backup backup;
   backup.folder_ = folder;
@@ -139,12 +140,13 @@ std::filesystem::path stored_name(const std::filesystem::path& file, bool is_enc
 }
 
 std::unexpected<Error> damaged_backup(const std::filesystem::path& file, std::string_view problem) {
-  return fail(Reason::STORE_CORRUPT, file.string(),
-              std::string(problem) + ", so the backup is damaged. Use another copy of it, or an earlier backup.");
+  return fail(Reason::STORE_CORRUPT, file.string(), std::string(problem) + ", so the backup is damaged",
+              "Use another copy of it, or an earlier backup.");
 }
 
 std::unexpected<Error> identity_required(const std::filesystem::path& folder) {
-  return fail(Reason::BAD_REQUEST, folder.string(), "the backup is encrypted. Name its identity file with --identity.");
+  return fail(Reason::BAD_REQUEST, folder.string(), "the backup is encrypted",
+              "Name its identity file with --identity.");
 }
 
 }  // namespace kimberlite::runtime::backup

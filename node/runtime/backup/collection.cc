@@ -95,7 +95,7 @@ Result<void> copy_closed_database(const NodeFiles& files, const std::filesystem:
   TRY(NodeFiles().write(to, kSecretMode,
                         [&](const Sink& sink) { return files.at(from, [&] { return file_source(from)(sink); }); }));
   if (changed == std::filesystem::last_write_time(from, ignored) && !has_journal(from)) return {};
-  return fail(Reason::STORE_IO, from.string(), "the file changed while it was copied. Make another backup.");
+  return fail(Reason::STORE_IO, from.string(), "the file changed while it was copied", "Make another backup.");
 }
 
 using Copier = std::function<Result<void>(const std::filesystem::path& to)>;
@@ -160,7 +160,7 @@ class Collector {
   [[nodiscard]] std::filesystem::path scratch() const { return configuration_.data_dir / kScratchFolder; }
 
   void attempt(const Result<void>& copied) {
-    if (!copied) manifest_.omitted.push_back(copied.error().field + ": " + copied.error().message);
+    if (!copied) manifest_.omitted.push_back(copied.error().field + ": " + copied.error().message.text());
   }
 
   Result<void> list_absent_parts(const GenesisDocument& genesis, const v1::ViewingKeyRecord& viewing_key) {

@@ -33,7 +33,7 @@ Source file_source(std::filesystem::path file) {
   return [path = std::move(file)](const Sink& sink) -> Result<void> {
     const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
     if (descriptor < 0 && errno == ENOENT)
-      return fail(Reason::NOT_FOUND, path.string(), "the file does not exist. Check the path.");
+      return fail(Reason::NOT_FOUND, path.string(), "the file does not exist", "Check the path.");
     if (descriptor < 0) return io_failure(path, "cannot read", errno);
     const absl::Cleanup close_file = [descriptor] { ::close(descriptor); };
     return read_pieces(descriptor, path, sink);
@@ -44,8 +44,8 @@ Result<std::string> content_of(const Source& source) {
   std::string content;
   TRY(source([&content](std::string_view piece) -> Result<void> {
     if (content.size() + piece.size() > kFileBytesMax)
-      return fail(Reason::BAD_REQUEST, "file",
-                  "it has more than " + std::to_string(kFileBytesMax) + " bytes. Check that you named the right file.");
+      return fail(Reason::BAD_REQUEST, "file", "it has more than " + std::to_string(kFileBytesMax) + " bytes",
+                  "Check that you named the right file.");
     content += piece;
     return {};
   }));

@@ -21,8 +21,7 @@
 namespace kimberlite::runtime::backup {
 namespace {
 
-constexpr std::string_view kMirrorAdvice =
-    ". Use another copy, or repair a mirror by running `kimberlite mirror` again.";
+constexpr std::string_view kMirrorAdvice = "Use another copy, or repair a mirror by running `kimberlite mirror` again.";
 
 Result<std::string> epoch_chain_of(const storage::Snapshot& state) {
   v1::EpochChain chain;
@@ -56,7 +55,7 @@ Result<std::string> read_bundle(const LogFiles& files, const TileId& tile) {
   auto bytes = files.read(tile.path());
   if (bytes || bytes.error().reason != Reason::NOT_FOUND) return bytes;
   if (auto full = files.read(tile.full_path())) return full;
-  return fail(Reason::NOT_FOUND, bytes.error().field, "this file of the log is missing" + std::string(kMirrorAdvice));
+  return fail(Reason::NOT_FOUND, bytes.error().field, "this file of the log is missing", kMirrorAdvice);
 }
 
 }  // namespace
@@ -82,9 +81,8 @@ Result<LogCopy> verify_log_copy(LogFiles files, const GenesisDocument& genesis) 
   const std::filesystem::path folder = files.folder;
   auto note = files.read(kCheckpointFile);
   if (!note && note.error().reason == Reason::NOT_FOUND)
-    return fail(Reason::NOT_FOUND, folder.string(),
-                "the folder contains no copy of the log. Give a folder that `kimberlite mirror` wrote, or a full "
-                "backup.");
+    return fail(Reason::NOT_FOUND, folder.string(), "the folder contains no copy of the log",
+                "Give a folder that `kimberlite mirror` wrote, or a full backup.");
   TRY(note);
   // A log in its first epoch has no file of epoch links.
   const auto links = files.read(kEpochsFile);
@@ -108,8 +106,7 @@ Result<void> read_entries(const LogCopy& copy, const std::function<Result<void>(
     TRY_ASSIGN(const auto bytes, read_bundle(copy.files, tile));
     const LeafBundle bundle = split_bundle(bytes, tile.width, true);
     if (!bundle.fault.empty())
-      return fail(Reason::PROOF_INVALID, (copy.files.folder / tile.path()).string(),
-                  std::string(bundle.fault).append(kMirrorAdvice));
+      return fail(Reason::PROOF_INVALID, (copy.files.folder / tile.path()).string(), bundle.fault, kMirrorAdvice);
     for (const std::string_view leaf : bundle.leaves) {
       range.append(leaf_hash(leaf));
       TRY(each(leaf));
@@ -117,7 +114,7 @@ Result<void> read_entries(const LogCopy& copy, const std::function<Result<void>(
   }
   if (range.root() == copy.checkpoint.root) return {};
   return fail(Reason::PROOF_INVALID, copy.files.folder.string(),
-              "the entries of this log do not match its signed checkpoint" + std::string(kMirrorAdvice));
+              "the entries of this log do not match its signed checkpoint", kMirrorAdvice);
 }
 
 }  // namespace kimberlite::runtime::backup

@@ -25,14 +25,14 @@ std::filesystem::path resolved_folder(const std::filesystem::path& out) {
 Result<void> check_backup_target(const std::filesystem::path& folder, const Configuration& configuration) {
   std::error_code ignored;
   if (std::filesystem::exists(folder, ignored))
-    return fail(Reason::BAD_REQUEST, folder.string(),
-                "the folder already exists, and a backup never replaces one. Choose a new folder with --out.");
+    return fail(Reason::BAD_REQUEST, folder.string(), "the folder already exists, and a backup never replaces one",
+                "Choose a new folder with --out.");
   for (const auto& source : {configuration.data_dir, configuration.viewing_keys_dir}) {
     const auto relative = folder.lexically_relative(std::filesystem::weakly_canonical(source, ignored));
     if (!relative.empty() && *relative.begin() != "..")
       return fail(Reason::BAD_REQUEST, folder.string(),
-                  "the backup would be inside " + source.string() +
-                      ", and would be lost together with that folder. Choose another folder with --out.");
+                  "the backup would be inside " + source.string() + ", and would be lost together with that folder",
+                  "Choose another folder with --out.");
   }
   return {};
 }
@@ -110,7 +110,7 @@ class BackupRun {
   void save_record() {
     const auto saved = files_.write(backup_record_path(configuration_.data_dir), format_backup_record(record_));
     if (saved) return;
-    warnings_.push_back(saved.error().field + ": " + saved.error().message +
+    warnings_.push_back(saved.error().field + ": " + saved.error().message.text() +
                         ". The node's metrics will not show this backup, and --keep may never delete it. Let this "
                         "command write to the data folder.");
   }

@@ -77,8 +77,8 @@ Result<Manifest> parse_manifest(std::string_view text, const std::filesystem::pa
   TRY_ASSIGN(auto fields, parse_object(text, file.string()));
   if (fields["format"] != kPlainBackupFormat && fields["format"] != kEncryptedBackupFormat)
     return fail(Reason::STORE_NEWER_FORMAT, file.string(),
-                "this release reads only backups up to format " + std::to_string(kEncryptedBackupFormat) +
-                    ". Install the release that the file names, or a later one.");
+                "this release reads only backups up to format " + std::to_string(kEncryptedBackupFormat),
+                "Install the release that the file names, or a later one.");
   Manifest manifest;
   manifest.lacks_inventory = !fields.contains("records");
   manifest.participant = manifest_text(fields["participant"]);

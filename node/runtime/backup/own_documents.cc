@@ -32,8 +32,8 @@ Result<DocumentNames> list_own_documents(const Configuration& configuration) {
   });
   if (!lines)
     return fail(Reason::STORE_CORRUPT, std::string(kDocumentsFolder),
-                "the store cannot be read, so it is unknown whether the node has all your documents. See "
-                "manual/operations/recover.md.");
+                "the store cannot be read, so it is unknown whether the node has all your documents",
+                "See manual/operations/recover.md.");
   DocumentNames names;
   for (const auto line : absl::StrSplit(*lines, '\n', absl::SkipEmpty())) names.insert(std::string(line));
   return names;
@@ -50,12 +50,12 @@ DocumentNames find_lost_documents(const Configuration& configuration, DocumentNa
   return listed;
 }
 
-std::string documents_problem(const Configuration& configuration, const DocumentNames& lost) {
+Explanation documents_problem(const Configuration& configuration, const DocumentNames& lost) {
   if (lost.empty()) return {};
-  return absl::StrCat("the node has no intact file for ", lost.size(), " of your documents, such as ",
-                      configuration.participant, "-", *lost.begin(),
-                      ". Restart the node, which then fetches such files from its peers. If no peer has a file, repeat "
-                      "`kimberlite document add` with the original or a backup's copy, or withdraw the document.");
+  return {absl::StrCat("the node has no intact file for ", lost.size(), " of your documents, such as ",
+                       configuration.participant, "-", *lost.begin()),
+          "Restart the node, which then fetches such files from its peers. If no peer has a file, repeat `kimberlite "
+          "document add` with the original or a backup's copy, or withdraw the document."};
 }
 
 }  // namespace kimberlite::runtime::backup

@@ -17,7 +17,7 @@ using DocumentNames = std::set<std::string>;
 Result<DocumentNames> list_own_documents(const Configuration& configuration);
 /// Reads the files, and returns the names that have no intact one.
 DocumentNames find_lost_documents(const Configuration& configuration, DocumentNames listed);
-/// Returns the operator's warning, or an empty string if no document is lost.
-std::string documents_problem(const Configuration& configuration, const DocumentNames& lost);
+/// Returns the operator's warning, or an empty explanation if no document is lost.
+Explanation documents_problem(const Configuration& configuration, const DocumentNames& lost);
 
 }  // namespace kimberlite::runtime::backup

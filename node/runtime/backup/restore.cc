@@ -83,11 +83,10 @@ Result<std::vector<std::filesystem::path>> find_kept_files(const Backup& backup,
     if (placement.kind == kDocument || (placement.kind == kDatabase && is_repeated)) continue;
     if (!has_other_contents(backup, placement)) continue;
     if (placement.kind == kPrivateData || placement.kind == kDatabase)
-      return fail(
-          Reason::BAD_REQUEST, placement.to.string(),
-          "the file exists and differs from the backup's, so nothing was restored. If you have restored another "
-          "backup and need only the log of this one, use `kimberlited seed`. Otherwise, move the file to "
-          "another folder, and run the command again.");
+      return fail(Reason::BAD_REQUEST, placement.to.string(),
+                  "the file exists and differs from the backup's, so nothing was restored",
+                  "If you have restored another backup and need only the log of this one, use `kimberlited seed`. "
+                  "Otherwise, move the file to another folder, and run the command again.");
     kept.push_back(placement.to);
   }
   return kept;
@@ -98,17 +97,16 @@ Result<void> check_same_network(const GenesisDocument& of_backup, const Configur
   TRY_ASSIGN(const auto genesis, read_genesis(configuration));
   if (genesis.chain_id == of_backup.chain_id) return {};
   return fail(Reason::STORE_OTHER_NETWORK, configuration.genesis_file.string(),
-              "this genesis document differs from that of the backup. Check that you chose the right backup and the "
-              "right --config.");
+              "this genesis document differs from that of the backup",
+              "Check that you chose the right backup and the right --config.");
 }
 
 std::unexpected<Error> machine_has_node(const std::filesystem::path& file, std::string_view what) {
   return fail(Reason::BAD_REQUEST, file.string(),
-              "this machine already has " + std::string(what) +
-                  ", so nothing was restored. A whole backup can be restored only on a machine without a node. To "
-                  "restore the notes or the office records, use `kimberlited restore --only`. To replace a damaged "
-                  "store, use `kimberlited seed`. If the node was set up by mistake, see \"Start again\" in "
-                  "manual/operations/setup.md.");
+              "this machine already has " + std::string(what) + ", so nothing was restored",
+              "A whole backup can be restored only on a machine without a node. To restore the notes or the office "
+              "records, use `kimberlited restore --only`. To replace a damaged store, use `kimberlited seed`. If the "
+              "node was set up by mistake, see \"Start again\" in manual/operations/setup.md.");
 }
 
 Result<void> check_no_node(const Configuration& configuration) {
@@ -124,16 +122,15 @@ Result<void> check_no_node(const Configuration& configuration) {
 Result<SecretKey> choose_node_key(const Configuration& configuration) {
   const std::filesystem::path& file = configuration.key_file;
   if (is_service_credential(file))
-    return fail(Reason::BAD_CONFIGURATION, "node.key_file",
-                "the new node key cannot be stored in " + file.string() + ". Copy the backup's " +
-                    std::string(kConfigurationFile) +
+    return fail(Reason::BAD_CONFIGURATION, "node.key_file", "the new node key cannot be stored in " + file.string(),
+                "Copy the backup's " + std::string(kConfigurationFile) +
                     " to the path in --config, set key_file = \"node.key\" in it, and run the command again.");
   if (!is_present(file)) return SecretKey::generate();
   auto key = read_key_file(file);
   if (key && read_restored_key(configuration.data_dir) == key->public_key()) return key;
-  return fail(Reason::BAD_REQUEST, file.string(),
-              "a node key already exists, so nothing was restored. A restored node always gets a new key, because the "
-              "record of the old key's votes is lost. Destroy this file with `shred -u`, and run the command again.");
+  return fail(Reason::BAD_REQUEST, file.string(), "a node key already exists, so nothing was restored",
+              "A restored node always gets a new key, because the record of the old key's votes is lost. Destroy this "
+              "file with `shred -u`, and run the command again.");
 }
 
 /// Returns the content of the file that names the new key. Its second line identifies the backup.
@@ -289,7 +286,8 @@ Result<Configuration> configuration_for_restore(const Backup& backup, const std:
   if (!configuration || configuration->participant == backup.manifest().participant) return configuration;
   return fail(Reason::BAD_REQUEST, file.string(),
               "this configuration is for the node of " + configuration->participant + ", but the backup is of " +
-                  backup.manifest().participant + ". Check that you chose the right backup and the right --config.");
+                  backup.manifest().participant,
+              "Check that you chose the right backup and the right --config.");
 }
 
 Result<Restored> restore_node(const Backup& backup, const std::filesystem::path& configuration_file,
@@ -323,11 +321,11 @@ Result<std::filesystem::path> restore_database(const Backup& backup, std::string
   TRY_ASSIGN(const auto genesis, backup.genesis());
   TRY(check_same_network(genesis, configuration));
   if (storage::is_in_use(configuration.data_dir / "store"))
-    return fail(Reason::STORE_LOCKED, configuration.data_dir.string(),
-                "the node is running. Stop it, and run the command again.");
+    return fail(Reason::STORE_LOCKED, configuration.data_dir.string(), "the node is running",
+                "Stop it, and run the command again.");
   if (!backup.files().contains(database))
-    return fail(Reason::NOT_FOUND, backup.path_of(database).string(),
-                "the backup does not contain this file. Use another backup.");
+    return fail(Reason::NOT_FOUND, backup.path_of(database).string(), "the backup does not contain this file",
+                "Use another backup.");
   TRY(verify_file(backup, database));
   return replace_database(backup, database, configuration.data_dir, files, now);
 }
@@ -342,15 +340,15 @@ Result<std::vector<std::filesystem::path>> restore_viewing_keys(const Backup& ba
     if (*placement.file.begin() != kViewingKeysFolder) continue;
     if (has_other_contents(backup, placement))
       return fail(Reason::BAD_REQUEST, placement.to.string(),
-                  "the file differs from the backup's, so nothing was restored. Rename it, or move it away if it is "
-                  "damaged, and run the command again.");
+                  "the file differs from the backup's, so nothing was restored",
+                  "Rename it, or move it away if it is damaged, and run the command again.");
     if (is_present(placement.to)) continue;
     TRY(verify_file(backup, placement.file));
     missing.push_back(placement);
   }
   if (missing.empty())
     return fail(Reason::NOT_FOUND, backup.folder().string(),
-                "the backup has no viewing key or export that the node lacks. Use another backup.");
+                "the backup has no viewing key or export that the node lacks", "Use another backup.");
   std::vector<std::filesystem::path> written;
   for (const Placement& placement : missing) {
     TRY(copy_into_place(backup, placement, files));

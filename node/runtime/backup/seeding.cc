@@ -35,10 +35,9 @@ class LogExecutor {
     }
     TRY_ASSIGN(const auto header, decode_block_leaf(leaf));
     if (header.parent != execution_.newest())
-      return fail(
-          Reason::WRONG_NETWORK, copy_.files.folder.string(),
-          "block " + std::to_string(header.height.value) +
-              " does not continue this node's network. Check that the log belongs to the node's genesis document.");
+      return fail(Reason::WRONG_NETWORK, copy_.files.folder.string(),
+                  "block " + std::to_string(header.height.value) + " does not continue this node's network",
+                  "Check that the log belongs to the node's genesis document.");
     TRY_ASSIGN(auto block, execution_.execute_final(std::string(leaf), std::exchange(envelopes_, {})));
     if (const auto rules = ledger::newest_rules(*block->state);
         rules.number() > ledger::newest_supported_rules_version())
@@ -76,8 +75,8 @@ class LogExecutor {
     if (epoch <= copy_.epoch_links.size() && finalization_of_link(copy_.epoch_links[epoch - 1]).block == block.digest)
       return copy_.epoch_links[epoch - 1];
     return fail(Reason::PROOF_INVALID, (copy_.files.folder / kEpochsFile).string(),
-                "the file does not prove how epoch " + std::to_string(epoch) +
-                    " of this log ended. Use another copy, or repair a mirror by running `kimberlite mirror` again.");
+                "the file does not prove how epoch " + std::to_string(epoch) + " of this log ended",
+                "Use another copy, or repair a mirror by running `kimberlite mirror` again.");
   }
 
   Digest chain_id_;
@@ -96,9 +95,9 @@ Result<void> retire_keys_without_journal(const Configuration& configuration, con
     if (std::filesystem::exists(journal_path(configuration.data_dir, key), ignored)) continue;
     if (key == node_key)
       return fail(Reason::JOURNAL_MISSING, configuration.key_file.string(),
-                  "this key is or was a validator's key in the log, but the data folder has no vote journal for it. It "
-                  "may have voted on another machine, so no store was created. Create a new key with `kimberlite keys "
-                  "new`, run this command, and register the key afterwards.");
+                  "this key is or was a validator's key in the log, but the data folder has no vote journal for it",
+                  "It may have voted on another machine, so no store was created. Create a new key with `kimberlite "
+                  "keys new`, run this command, and register the key afterwards.");
     TRY(store.retire_key(key));
   }
   return {};
@@ -119,8 +118,8 @@ Result<void> check_no_store(const Configuration& configuration) {
   const auto directory = configuration.data_dir / "store";
   if (!storage::store_exists(directory)) return {};
   return fail(Reason::BAD_REQUEST, directory.string(),
-              "the node already has a store, which this command never replaces. If the store is damaged, stop the node "
-              "and rename that folder first.");
+              "the node already has a store, which this command never replaces",
+              "If the store is damaged, stop the node and rename that folder first.");
 }
 
 }  // namespace

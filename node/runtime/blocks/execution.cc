@@ -48,11 +48,12 @@ Result<void> check_size(const std::vector<EnvelopePtr>& envelopes) {
   if (envelopes.size() > kBlockEnvelopesMax)
     return fail(Reason::FIELD_OUT_OF_RANGE, "count",
                 "the block has " + std::to_string(envelopes.size()) + " envelopes, but the limit is " +
-                    std::to_string(kBlockEnvelopesMax) + ". The node that made the block is faulty.");
+                    std::to_string(kBlockEnvelopesMax),
+                "The node that made the block is faulty.");
   if (bytes > kBlockBytesMax)
     return fail(Reason::FIELD_OUT_OF_RANGE, "envelopes",
-                "the block has " + std::to_string(bytes) + " bytes, but the limit is " +
-                    std::to_string(kBlockBytesMax) + ". The node that made the block is faulty.");
+                "the block has " + std::to_string(bytes) + " bytes, but the limit is " + std::to_string(kBlockBytesMax),
+                "The node that made the block is faulty.");
   return {};
 }
 
@@ -241,8 +242,8 @@ Result<void> Execution::check_header(const BlockHeader& header, const Parent& pa
     return fail(Reason::LEAF_ALTERED, std::move(field), std::move(message));
   };
   if (header.chain_id != chain_id_)
-    return fail(Reason::WRONG_NETWORK, "chain_id",
-                "the block belongs to another network. The node that sent the block is faulty.");
+    return fail(Reason::WRONG_NETWORK, "chain_id", "the block belongs to another network",
+                "The node that sent the block is faulty.");
   if (header.epoch != parent.voters.epoch) return wrong("epoch", "the block's epoch does not follow from its parent");
   if (header.validators != parent.voters.set)
     return wrong("validators", "the block names the wrong validator set for its epoch");
@@ -276,18 +277,19 @@ Result<std::shared_ptr<ExecutedBlock>> Execution::execute_envelopes(const std::s
   for (const auto& envelope : envelopes) {
     if (chain_has(parent.digest, envelope->id()) || !block->ids.insert(envelope->id()).second)
       return fail(Reason::ENVELOPE_REPLAYED, envelope->id().hex(),
-                  "the block contains an envelope that is already in the log. The node that made the block is faulty.");
+                  "the block contains an envelope that is already in the log",
+                  "The node that made the block is faulty.");
     const auto applied = ledger::apply_envelope(state, {header.time_ms, header.epoch, header.is_recovery}, *envelope);
     if (!applied) {
       const auto& refusal = applied.error();
-      return fail(refusal.reason, refusal.field, "envelope " + envelope->id().hex() + ": " + refusal.message);
+      return fail(refusal.reason, refusal.field, refusal.message.prefixed("envelope " + envelope->id().hex() + ": "));
     }
     work_bytes += applied->work_bytes;
     if (work_bytes > kBlockWorkBytesMax)
       return fail(Reason::TOO_COSTLY, "envelopes",
                   "the block is too large to execute, because its events involve more than " +
-                      std::to_string(kBlockWorkBytesMax) +
-                      " bytes of ledger records. The node that made the block is faulty.");
+                      std::to_string(kBlockWorkBytesMax) + " bytes of ledger records",
+                  "The node that made the block is faulty.");
     block->state->apply(applied->changes);
     if (unstored != nullptr) unstored->add(*block->state, applied->changes);
   }

@@ -64,9 +64,10 @@ std::optional<ledger::Refusal> ClientIntake::overload(const OpenedEnvelope& enve
     return ledger::Refusal{Reason::OVERLOADED, 0, "submissions",
                            "too many submissions are waiting to become final on this node"};
   if (!parts_.pool.find(envelope.id()) && parts_.gossip.is_backlogged(envelope.key()))
-    return ledger::Refusal{Reason::OVERLOADED, 0, "links",
-                           "this key's earlier envelopes are still waiting for the node's links to the other nodes. "
-                           "Wait until they are final, and send fewer at a time."};
+    return ledger::Refusal{
+        Reason::OVERLOADED, 0, "links",
+        Explanation("this key's earlier envelopes are still waiting for the node's links to the other nodes",
+                    "Wait until they are final, and send fewer at a time.")};
   return std::nullopt;
 }
 

@@ -71,9 +71,9 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
   PeerInfo& note = peer_info_[peer];
   note = note.without_connection();
   const bool is_too_old = why.reason == Reason::RELEASE_TOO_OLD;
-  if (is_too_old) note.too_old = why.message;
-  if (why.reason == Reason::UNKNOWN_KEY) note.refusal = why.message;
-  note.disconnect_reason = why.message;
+  if (is_too_old) note.too_old = why.message.text();
+  if (why.reason == Reason::UNKNOWN_KEY) note.refusal = why.message.text();
+  note.disconnect_reason = why.message.text();
   log_event(is_too_old ? Level::kWarn : Level::kInfo, "peer_disconnected",
             {{"participant", membership_.name_of(peer)}, {"why", describe_peer_error(why)}});
   const auto validator = membership_.validator_of(peer);

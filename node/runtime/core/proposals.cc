@@ -17,22 +17,20 @@ namespace {
 Result<void> check_proposed(const BlockHeader& header, const consensus::VerifyRequest& request,
                             const std::string& proposer, std::int64_t early_ms) {
   if (early_ms > 0)
-    return fail(
-        Reason::WRONG_CLOCK, "time_ms",
-        "the block's time is too far ahead of this node's clock. Check the clocks of this node and of the proposer.");
+    return fail(Reason::WRONG_CLOCK, "time_ms", "the block's time is too far ahead of this node's clock",
+                "Check the clocks of this node and of the proposer.");
   // A re-proposed block keeps its original timestamp, so only new blocks must be recent.
   const bool is_new = header.view == request.view;
   if (is_new && early_ms < -kBlockTimeAheadMaxMs - kBlockTimeBehindMaxMs)
-    return fail(
-        Reason::WRONG_CLOCK, "time_ms",
-        "the block's time is too far behind this node's clock. Check the clocks of this node and of the proposer.");
+    return fail(Reason::WRONG_CLOCK, "time_ms", "the block's time is too far behind this node's clock",
+                "Check the clocks of this node and of the proposer.");
   if (header.is_recovery)
     return fail(Reason::LEAF_ALTERED, "rescue",
-                "the block is marked as a disaster recovery, which a validator may not propose. The validator that "
-                "proposed the block is faulty.");
+                "the block is marked as a disaster recovery, which a validator may not propose",
+                "The validator that proposed the block is faulty.");
   if (header.view != request.block.view || (header.view == request.view && header.proposer != proposer))
     return fail(Reason::LEAF_ALTERED, "proposer",
-                "the proposed block names a different consensus view or proposer than the proposal that contains it. "
+                "the proposed block names a different consensus view or proposer than the proposal that contains it",
                 "The validator that proposed the block is faulty.");
   return {};
 }
@@ -160,7 +158,8 @@ void Proposals::try_verify(const Key& key) {
   if (as_proposed && envelopes.size() > envelopes_max())
     as_proposed = fail(Reason::OVERLOADED, "count",
                        "blocks that are not final yet use too much disk space, so this node accepts only blocks with "
-                       "at most one envelope. Run `kimberlite status` to see why blocks are not becoming final.");
+                       "at most one envelope",
+                       "Run `kimberlite status` to see why blocks are not becoming final.");
   auto block = as_proposed ? parts_.execution.execute(entry.record_leaf, std::move(envelopes))
                            : std::unexpected(as_proposed.error());
   if (!block) {

@@ -50,11 +50,10 @@ bool has_proposed(const GenesisDocument& genesis, const storage::Snapshot& state
 }  // namespace
 
 Error key_retired_error() {
-  return {Reason::JOURNAL_ROLLED_BACK, "votes",
-          "this node's key has cast votes that are missing from its vote journal. Either another machine uses the same "
-          "key, or the data folder was emptied or restored from a backup. Give the node a new key with `kimberlite "
-          "node replace`. But if the data folder is empty only because its disk is not mounted, stop the node, and "
-          "mount the disk instead."};
+  return {Reason::JOURNAL_ROLLED_BACK, "votes", "this node's key has cast votes that are missing from its vote journal",
+          "Either another machine uses the same key, or the data folder was emptied or restored from a backup. Give "
+          "the node a new key with `kimberlite node replace`. But if the data folder is empty only because its disk is "
+          "not mounted, stop the node, and mount the disk instead."};
 }
 
 void VotingEligibility::recover(const std::vector<consensus::JournalRecord>& journal) {
@@ -85,16 +84,17 @@ std::string VotingEligibility::not_voting_reason() const {
     return "this node is registered, and will become a validator after it catches up";
   const std::string epoch = std::to_string(membership.epoch().value);
   if (const auto before = membership.previous_validators().index_of(parts_.key.public_key()))
-    return Error{Reason::KEY_REVOKED, "node.key_file",
-                 membership.previous_validators()[*before].participant +
-                     " replaced or retired this node's key, so this node cannot vote in epoch " + epoch +
-                     ". If the key file already contains the new key, restart the node. Otherwise see "
-                     "manual/operations/keys.md."}
+    return Error{
+        Reason::KEY_REVOKED, "node.key_file",
+        membership.previous_validators()[*before].participant +
+            " replaced or retired this node's key, so this node cannot vote in epoch " + epoch,
+        "If the key file already contains the new key, restart the node. Otherwise see manual/operations/keys.md."}
         .to_string();
   return Error{Reason::UNKNOWN_KEY, "node.key_file",
                "the key " + parts_.key.public_key().hex() + " is not a validator's key in epoch " + epoch +
-                   ", the newest epoch in this node's log. If the key is already registered, check that the node can "
-                   "reach its peers to catch up. Otherwise register it with `kimberlite node register`."}
+                   ", the newest epoch in this node's log",
+               "If the key is already registered, check that the node can reach its peers to catch up. Otherwise "
+               "register it with `kimberlite node register`."}
       .to_string();
 }
 

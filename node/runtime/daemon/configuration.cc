@@ -315,11 +315,14 @@ class SettingsReader {
     }
   }
 
-  [[nodiscard]] std::string faults() const {
-    std::vector<std::string> all;
-    for (const auto& [line, message] : faults_)
-      all.push_back((line == 0 ? std::string() : "line " + std::to_string(line) + ": ") + message);
-    return absl::StrJoin(all, "\n");
+  /// Returns one line for each fault. The remedy of the last fault is that of the whole list.
+  [[nodiscard]] Explanation faults() const {
+    Explanation all;
+    for (const auto& [line, message] : faults_) {
+      const std::string earlier = all.empty() ? "" : all.text() + "\n";
+      all = message.prefixed(line == 0 ? earlier : earlier + "line " + std::to_string(line) + ": ");
+    }
+    return all;
   }
 
  private:
@@ -334,14 +337,14 @@ class SettingsReader {
     return fallback;
   }
 
-  void fault(const toml::node* node, std::string_view key, const std::string& message) {
-    faults_.emplace(node == nullptr ? 0 : node->source().begin.line, std::string(key) + ": " + message);
+  void fault(const toml::node* node, std::string_view key, const Explanation& message) {
+    faults_.emplace(node == nullptr ? 0 : node->source().begin.line, message.prefixed(std::string(key) + ": "));
   }
 
   const toml::table& root_;
   std::filesystem::path folder_;
   std::set<std::string> seen_;
-  std::multimap<std::uint32_t, std::string> faults_;
+  std::multimap<std::uint32_t, Explanation> faults_;
 };
 
 std::map<std::string, std::string> written_settings(const toml::table& root) {
@@ -439,9 +442,8 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
 Result<Configuration> read_configuration(const std::filesystem::path& file) {
   std::ifstream stream(file, std::ios::binary);
   if (!stream)
-    return fail(Reason::BAD_CONFIGURATION, file.string(),
-                "cannot read the configuration file. Check that it exists and is readable, or specify another file "
-                "with --config.");
+    return fail(Reason::BAD_CONFIGURATION, file.string(), "cannot read the configuration file",
+                "Check that it exists and is readable, or specify another file with --config.");
   std::stringstream text;
   text << stream.rdbuf();
   auto parsed = parse_configuration(text.str(), std::filesystem::absolute(file).parent_path());

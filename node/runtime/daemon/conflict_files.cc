@@ -34,8 +34,8 @@ std::filesystem::path dismissal_file(const std::filesystem::path& data_dir, std:
 
 Result<void> write_with_folder(const std::filesystem::path& file, const std::string& bytes) {
   if (make_folder(file.parent_path()) && replace_file(file, bytes)) return {};
-  return fail(Reason::STORE_IO, file.string(),
-              "cannot write the file. Check the free disk space and the permissions of node.data_dir.");
+  return fail(Reason::STORE_IO, file.string(), "cannot write the file",
+              "Check the free disk space and the permissions of node.data_dir.");
 }
 
 }  // namespace
@@ -68,9 +68,8 @@ Result<void> dismiss_conflict(const std::filesystem::path& data_dir, std::string
   });
   if (!known)
     return fail(Reason::NOT_FOUND, "FINGERPRINT",
-                "this node has no conflict with that recovery, so there is no warning to dismiss. Copy the 64 hex "
-                "digits that follow \"the recovery\" in "
-                "the node's warning.");
+                "this node has no conflict with that recovery, so there is no warning to dismiss",
+                "Copy the 64 hex digits that follow \"the recovery\" in the node's warning.");
   return write_with_folder(dismissal_file(data_dir, fingerprint), "");
 }
 

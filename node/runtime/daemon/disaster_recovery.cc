@@ -27,8 +27,8 @@ namespace {
 using consensus::QuorumCertificate;
 using consensus::VoteKind;
 
-std::unexpected<Error> refuse(std::string field, std::string message) {
-  return fail(Reason::BAD_REQUEST, std::move(field), std::move(message));
+std::unexpected<Error> refuse(std::string_view field, std::string_view cause, const Remedy& remedy) {
+  return fail(Reason::BAD_REQUEST, field, cause, remedy);
 }
 
 /// How far a node got in one epoch, according to its store and vote journal.
@@ -152,9 +152,8 @@ v1::ProvenRootKey prove_root(const storage::StateSource& state, const std::vecto
 }
 
 std::unexpected<Error> nothing_final() {
-  return refuse("",
-                "this network has no final block, so there is nothing to recover. Create a new network instead (see "
-                "manual/operations/found.md).");
+  return refuse("", "this network has no final block, so there is nothing to recover",
+                "Create a new network instead (see manual/operations/found.md).");
 }
 
 /// Builds a recovery proposal from the validators' statements and this node's store.
@@ -190,8 +189,8 @@ class RecoveryProposer {
       if (statement.epoch() != voting_.epoch.value)
         return refuse("testimonies",
                       "a recovery statement is for epoch " + std::to_string(statement.epoch()) +
-                          ", but this node is in epoch " + std::to_string(voting_.epoch.value) +
-                          ". Let the surviving nodes catch up with each other, then collect new statements.");
+                          ", but this node is in epoch " + std::to_string(voting_.epoch.value),
+                      "Let the surviving nodes catch up with each other, then collect new statements.");
       execute_all(execution_, statement.blocks(), genesis_.chain_id);
       by_validator.insert_or_assign(statement.validator(), std::move(statement));
     }
@@ -213,20 +212,22 @@ class RecoveryProposer {
     if (parent_block_ == genesis_.chain_id) return nothing_final();
     if (execution_.has(parent_block_)) return {};
     if (state_->height_of(parent_block_))
-      return refuse("",
-                    "this node's log is longer than the log in any of the recovery statements. Make a new statement on "
-                    "this node and include it.");
+      return refuse("", "this node's log is longer than the log in any of the recovery statements",
+                    "Make a new statement on this node and include it.");
     for (const v1::Testimony& statement : proposal_.testimonies())
       if (statement.final_height() > state_->tip().height.value && statement.validator() < voting_.validators.size())
-        return refuse("", "the log of " + voting_.validators[statement.validator()].participant +
-                              " is longer than this node's log. Run this command on that participant's node.");
+        return refuse(
+            "",
+            "the log of " + voting_.validators[statement.validator()].participant + " is longer than this node's log",
+            "Run this command on that participant's node.");
     return refuse(
-        "", "block " + parent_block_.hex() +
-                " was certified by a quorum, but none of the recovery statements contains it with all earlier blocks. "
-                "A surviving node knows of the block, but has not stored it, usually because its store was rebuilt. "
-                "Add a statement from a node that has the block. Otherwise put back this node's earlier store, or "
-                "create one with `kimberlited seed` from the newest backup or mirror of any participant, and "
-                "make this node's statement again. Keep the vote journal. See manual/operations/disaster-recovery.md.");
+        "",
+        "block " + parent_block_.hex() +
+            " was certified by a quorum, but none of the recovery statements contains it with all earlier blocks",
+        "A surviving node knows of the block, but has not stored it, usually because its store was rebuilt. Add a "
+        "statement from a node that has the block. Otherwise put back this node's earlier store, or create one with "
+        "`kimberlited seed` from the newest backup or mirror of any participant, and make this node's statement again. "
+        "Keep the vote journal. See manual/operations/disaster-recovery.md.");
   }
 
   /// Returns the block that closes the epoch. If the newest certified block already closes it, that block is reused: it
@@ -251,9 +252,9 @@ class RecoveryProposer {
                                   });
     if (refused) return std::unexpected(*refused);
     if (!block || block->header.next_validators.is_zero())
-      return refuse("",
-                    "none of the files changes the validators. Have a participant register a new node with `kimberlite "
-                    "node register KEY --as CODE --save FILE`, and include that file.");
+      return refuse("", "none of the files changes the validators",
+                    "Have a participant register a new node with `kimberlite node register KEY --as CODE --save FILE`, "
+                    "and include that file.");
     return block;
   }
 
@@ -338,13 +339,12 @@ Result<v1::RescueProposal> merge(const std::vector<std::string>& proposals) {
     v1::RescueProposal copy;
     TRY(parse_strict(bytes, copy, kRecoveryFileLimits));
     if (copy.blocks().empty())
-      return refuse("",
-                    "one of the files is not a recovery proposal. Give only signed copies of the file that "
-                    "`kimberlited recovery propose` wrote.");
+      return refuse("", "one of the files is not a recovery proposal",
+                    "Give only signed copies of the file that `kimberlited recovery propose` wrote.");
     const std::string& leaf = copy.blocks().rbegin()->record_leaf();
     if (!last.empty() && leaf != last)
-      return refuse("",
-                    "the files contain different recovery proposals. Give only signed copies of the same proposal.");
+      return refuse("", "the files contain different recovery proposals",
+                    "Give only signed copies of the same proposal.");
     last = leaf;
     for (const v1::RootSignature& each : copy.signatures()) signatures.emplace(each.validator(), each.signature());
     merged = std::move(copy);
@@ -366,17 +366,16 @@ Result<void> check_signers(const RecoveryPlan& plan) {
       missing += " " + validator.participant;
   return fail(Reason::NOT_ENOUGH_SIGNATURES, "signatures",
               "the proposal has signatures from " + std::to_string(plan.signed_by.size()) + " root keys, but " +
-                  std::to_string(plan.voters().quorum_size()) +
-                  " are required. Collect more signatures from these participants:" + missing + ".");
+                  std::to_string(plan.voters().quorum_size()) + " are required",
+              "Collect more signatures from these participants:" + missing + ".");
 }
 
 /// Explains why the proposal's last block cannot be executed on this node's log.
 std::unexpected<Error> cannot_continue(const storage::Snapshot& state, const RecoveryPlan& plan) {
   const Height height = state.tip().height;
   if (height < plan.base.height)
-    return refuse("",
-                  "this node's log lacks blocks that the proposal builds on. Run this command on the node that made "
-                  "the proposal.");
+    return refuse("", "this node's log lacks blocks that the proposal builds on",
+                  "Run this command on the node that made the proposal.");
   return fail(Reason::RECOVERY_LOSES_BLOCKS, "node.data_dir",
               "this node's final log reaches block " + std::to_string(height.value) +
                   ", but the recovery builds on block " + std::to_string(plan.base.height.value) +
@@ -390,22 +389,20 @@ Result<Statement> make_recovery_statement(const StoppedNode& node, const Stateme
   const ledger::VotingSet voting = ledger::voting_set(*state);
   const auto place = voting.validators.index_of(node.key.public_key());
   if (!place)
-    return refuse("node.key_file",
-                  "this node is not a validator in epoch " + std::to_string(voting.epoch.value) +
-                      ". Make the recovery statement on a surviving validator, with its current node key.");
-  if (node.journal == nullptr) return refuse("node.data_dir", node.follower_reason);
+    return refuse("node.key_file", "this node is not a validator in epoch " + std::to_string(voting.epoch.value),
+                  "Make the recovery statement on a surviving validator, with its current node key.");
+  if (node.journal == nullptr) return refuse("node.data_dir", "this node may not vote", node.follower_reason);
   const auto journal = read_journal(*node.journal);
   if (journal.empty() && !options.new_key)
     return refuse("node.data_dir",
-                  "the vote journal is empty, so either the node's key is new or the node has lost its data. A node "
-                  "that has lost its data must not make a recovery statement. If the key is new and has never voted on "
-                  "any machine, add --new-key.");
+                  "the vote journal is empty, so either the node's key is new or the node has lost its data",
+                  "A node that has lost its data must not make a recovery statement. If the key is new and has never "
+                  "voted on any machine, add --new-key.");
   const auto newest = journal.empty() ? consensus::Vote{} : journal.back().vote;
   const bool fenced = newest.epoch > voting.epoch && newest.view == View{};
   if (newest.epoch > voting.epoch && !fenced)
-    return refuse(
-        "node.data_dir",
-        "this node has already voted in a later epoch than its log reaches. Start the node and let it catch up first.");
+    return refuse("node.data_dir", "this node has already voted in a later epoch than its log reaches",
+                  "Start the node and let it catch up first.");
   if (!fenced && !options.drill)
     TRY(write_fence_record(*node.journal, node.genesis.chain_id, node.key, voting.epoch,
                            static_cast<std::uint32_t>(*place)));
@@ -441,9 +438,8 @@ Result<RecoveryPlan> apply_recovery(const StoppedNode& node, const std::vector<s
   auto plan = check_recovery_proposal(node.genesis, proposal);
   if (!plan) return plan;
   if (plan->is_drill())
-    return refuse("testimonies",
-                  "this proposal is from a drill, and cannot be carried out. For a real recovery, make new statements "
-                  "without --dry-run.");
+    return refuse("testimonies", "this proposal is from a drill, and cannot be carried out",
+                  "For a real recovery, make new statements without --dry-run.");
   TRY(check_signers(*plan));
   const auto state = node.store.snapshot();
   if (state->height_of(plan->block)) return plan;  // the recovery was already applied

@@ -118,8 +118,8 @@ void OpenedTables::reload() {
 
   const std::lock_guard lock(mutex_);
   warning_.clear();
-  if (!read) warning_ = absl::StrCat("the node cannot use ", read.error().field, ": ", read.error().message);
-  if (!replaced) warning_ = replaced.error().message;
+  if (!read) warning_ = absl::StrCat("the node cannot use ", read.error().field, ": ", read.error().message.text());
+  if (!replaced) warning_ = replaced.error().message.text();
 }
 
 Result<void> OpenedTables::replace_keyring(const std::shared_ptr<const Keyring>& keyring) {
@@ -157,8 +157,8 @@ Result<void> OpenedTables::prepare_folder(const Keyring& keyring) const {
   if (!error && keyring.empty()) return {};
   if (!error && make_folder(folder_) && replace_file(folder_ / kOpenedTablesStamp, stamp + "\n")) return {};
   return fail(Reason::STORE_IO, folder_.string(),
-              absl::StrCat("the node cannot replace the tables with decrypted values in ", folder_.string(),
-                           ". Check the free disk space, and the owner and permissions of that folder."));
+              absl::StrCat("the node cannot replace the tables with decrypted values in ", folder_.string()),
+              "Check the free disk space, and the owner and permissions of that folder.");
 }
 
 }  // namespace kimberlite::runtime

@@ -23,8 +23,8 @@ std::filesystem::path unfinished_restore_path(const std::filesystem::path& data_
 Result<void> check_restore_finished(const std::filesystem::path& data_dir) {
   const std::filesystem::path marker = unfinished_restore_path(data_dir);
   if (std::error_code ignored; !std::filesystem::exists(marker, ignored)) return {};
-  return fail(Reason::BAD_REQUEST, marker.string(),
-              "a restore was interrupted, so private data may be missing. Run the same restore command again.");
+  return fail(Reason::BAD_REQUEST, marker.string(), "a restore was interrupted, so private data may be missing",
+              "Run the same restore command again.");
 }
 
 std::set<PublicKey> validator_keys_of(const GenesisDocument& genesis, const storage::Snapshot& state,
@@ -49,11 +49,11 @@ Result<void> check_restored_key(const std::filesystem::path& data_dir, const Pub
     return {};
   }
   if (restored == key) return {};
-  return fail(Reason::JOURNAL_MISSING, file.string(),
-              "this data folder was restored from a backup, and the node key is not the one that `kimberlited restore` "
-              "created. It may have voted on the lost machine, so it must not vote or make a recovery statement here. "
-              "Use the key that the command created. Only if this key has never been on another node, delete this "
-              "file and restart the node.");
+  return fail(
+      Reason::JOURNAL_MISSING, file.string(),
+      "this data folder was restored from a backup, and the node key is not the one that `kimberlited restore` created",
+      "It may have voted on the lost machine, so it must not vote or make a recovery statement here. Use the key that "
+      "the command created. Only if this key has never been on another node, delete this file and restart the node.");
 }
 
 }  // namespace kimberlite::runtime

@@ -36,9 +36,8 @@ constexpr std::size_t kJournalNameKeyChars = 16;
 Result<std::string> read_configured_file(const std::filesystem::path& file, std::string_view what) {
   std::ifstream stream(file, std::ios::binary);
   if (!stream)
-    return fail(
-        Reason::BAD_CONFIGURATION, file.string(),
-        "cannot read " + std::string(what) + ". Check the path in the configuration and the file's permissions.");
+    return fail(Reason::BAD_CONFIGURATION, file.string(), "cannot read " + std::string(what),
+                "Check the path in the configuration and the file's permissions.");
   std::stringstream text;
   text << stream.rdbuf();
   return text.str();
@@ -49,8 +48,8 @@ Result<void> check_owner(const ValidatorSet& validators, const PublicKey& key, c
   const auto index = validators.index_of(key);
   if (!index || validators[*index].participant == participant) return {};
   return fail(Reason::UNKNOWN_KEY, "node.participant",
-              "the node key belongs to " + validators[*index].participant + ", not to " + participant +
-                  ". Correct node.participant or node.key_file.");
+              "the node key belongs to " + validators[*index].participant + ", not to " + participant,
+              "Correct node.participant or node.key_file.");
 }
 
 Result<void> check_clock_and_rules(const storage::Snapshot& state, TimeMs now) {
@@ -79,9 +78,9 @@ Result<void> open_journal(Startup& out, const Configuration& configuration) {
   const bool exists = std::filesystem::exists(path);
   if (!exists && out.store->journal_created(key)) {
     out.follower_reason = Error{Reason::JOURNAL_MISSING, path.string(),
-                                "the vote journal is missing, so this node's key must not vote again. Without that "
-                                "record of its earlier votes, the node could contradict them. Give the node a "
-                                "new key with `kimberlite node replace`."}
+                                "the vote journal is missing, so this node's key must not vote again",
+                                "Without that record of its earlier votes, the node could contradict them. Give the "
+                                "node a new key with `kimberlite node replace`."}
                               .to_string();
     return {};
   }
@@ -95,9 +94,9 @@ Result<void> open_journal(Startup& out, const Configuration& configuration) {
   TRY(journal);
   if ((*journal)->is_new() && out.store->journal_created(key)) {
     out.follower_reason = Error{Reason::JOURNAL_MISSING, path.string(),
-                                "the vote journal contains only zeros, so this node's key must not vote again. Without "
-                                "that record of its earlier votes, the node could contradict them. Give "
-                                "the node a new key with `kimberlite node replace`."}
+                                "the vote journal contains only zeros, so this node's key must not vote again",
+                                "Without that record of its earlier votes, the node could contradict them. Give the "
+                                "node a new key with `kimberlite node replace`."}
                               .to_string();
     return {};
   }
@@ -111,7 +110,7 @@ Result<void> set_up_signature_checks(const Configuration& configuration) {
   frequent_signers().set_libsodium_only(configuration.libsodium_only);
   if (configuration.libsodium_only) return {};
   auto checked = check_fast_verification();
-  if (!checked) checked.error().message += ". Set node.libsodium_only = true, and report this as a bug.";
+  if (!checked) checked.error().message.add_remedy("Set node.libsodium_only = true, and report this as a bug.");
   return checked;
 }
 
@@ -127,7 +126,7 @@ Result<std::unique_ptr<storage::Store>> open_store_of(const Configuration& confi
   log_event(Level::kWarn, "genesis_line_ends",
             {{"file", configuration.genesis_file.string()},
              {"why", "the node uses the chain id in its store, because " +
-                         explain_layout_mismatch(genesis, stored.genesis.chain_id.hex())}});
+                         explain_layout_mismatch(genesis, stored.genesis.chain_id.hex()).text()}});
   genesis = std::move(stored.genesis);
   return open();
 }
@@ -139,9 +138,9 @@ Result<SecretKey> read_key_file(const std::filesystem::path& file) {
   if (!read) {
     const bool forbidden = errno == EACCES;
     return fail(Reason::BAD_CONFIGURATION, file.string(),
-                forbidden ? "the user that runs the node has no permission to read the key file. Make that user the "
-                            "file's owner, for example with `chown kimberlite: FILE`."
-                          : "cannot read the key file. Check the path in node.key_file.");
+                forbidden ? Explanation("the user that runs the node has no permission to read the key file",
+                                        "Make that user the file's owner, for example with `chown kimberlite: FILE`.")
+                          : Explanation("cannot read the key file", "Check the path in node.key_file."));
   }
   if (read->world_readable) {
     log_event(Level::kWarn, "key_file_open_to_all",
@@ -155,26 +154,23 @@ Result<SecretKey> read_key_file(const std::filesystem::path& file) {
     text.remove_prefix(std::min(text.size(), line.size() + 1));
     if (line.starts_with(kProtectedKeyLinePrefix))
       return fail(Reason::BAD_CONFIGURATION, file.string(),
-                  "the key file has a passphrase, but a node must be able to start unattended. Remove the passphrase "
-                  "with `kimberlite keys "
-                  "unprotect " +
-                      file.string() +
+                  "the key file has a passphrase, but a node must be able to start unattended",
+                  "Remove the passphrase with `kimberlite keys unprotect " + file.string() +
                       "`. To keep the file encrypted with systemd instead, see manual/operations/keys.md.");
     if (line.starts_with("kimberlite-key-token-"))
       return fail(Reason::BAD_CONFIGURATION, file.string(),
-                  "the key is on a hardware token, but a node needs its key in a file to sign votes. Create a key file "
-                  "with `kimberlite keys new`, and register that key.");
+                  "the key is on a hardware token, but a node needs its key in a file to sign votes",
+                  "Create a key file with `kimberlite keys new`, and register that key.");
     if (line.starts_with(kViewingKeyLinePrefix))
-      return fail(Reason::BAD_CONFIGURATION, file.string(),
-                  "the file contains a viewing key, which cannot sign votes. Move it to viewing-keys/, and set "
-                  "node.key_file to the node key.");
+      return fail(Reason::BAD_CONFIGURATION, file.string(), "the file contains a viewing key, which cannot sign votes",
+                  "Move it to viewing-keys/, and set node.key_file to the node key.");
     if (!line.starts_with(kKeyLinePrefix)) continue;
     if (auto key = decode_key(line.substr(kKeyLinePrefix.size()))) return *std::move(key);
     break;
   }
   return fail(Reason::BAD_CONFIGURATION, file.string(),
-              "the file is not a key file, because it has no valid line \"kimberlite-key-v1 <base64 seed>\". Check the "
-              "path in node.key_file.");
+              "the file is not a key file, because it has no valid line \"kimberlite-key-v1 <base64 seed>\"",
+              "Check the path in node.key_file.");
 }
 
 bool is_service_credential(const std::filesystem::path& file) {
@@ -188,13 +184,14 @@ std::filesystem::path journal_path(const std::filesystem::path& data_dir, const 
 Result<void> check_clock(TimeMs now, TimeMs newest_block) {
   if (now < kEarliestPlausibleTime) {
     return fail(Reason::WRONG_CLOCK, "clock",
-                "this machine's clock shows " + format_time(now) +
-                    ", which is before this release was made. Synchronize the clock with NTP.");
+                "this machine's clock shows " + format_time(now) + ", which is before this release was made",
+                "Synchronize the clock with NTP.");
   }
   if (now.value + kClockBehindMaxMs < newest_block.value) {
     return fail(Reason::WRONG_CLOCK, "clock",
                 "this machine's clock shows " + format_time(now) + ", but the newest block is dated " +
-                    format_time(newest_block) + ". Synchronize the clock with NTP.");
+                    format_time(newest_block),
+                "Synchronize the clock with NTP.");
   }
   return {};
 }
@@ -210,11 +207,10 @@ Result<Identity> read_identity(const Configuration& configuration) {
   TRY_ASSIGN(auto genesis, read_genesis(configuration));
   const bool replay = genesis.genesis->clock() == v1::CLOCK_REPLAY;
   if (configuration.production && (replay || genesis.genesis->development())) {
-    return fail(
-        Reason::BAD_CONFIGURATION, "node.production",
-        std::string("this is a production node, but the genesis document is for a ") +
-            (replay ? "replay" : "development") +
-            " network. Such a network is meant for testing. Check node.genesis_file, or set node.production = false.");
+    return fail(Reason::BAD_CONFIGURATION, "node.production",
+                std::string("this is a production node, but the genesis document is for a ") +
+                    (replay ? "replay" : "development") + " network",
+                "Such a network is meant for testing. Check node.genesis_file, or set node.production = false.");
   }
   TRY_ASSIGN(auto key, read_key_file(configuration.key_file));
   return Identity{std::move(genesis), std::move(key)};
@@ -229,9 +225,9 @@ Result<StoreGenesis> genesis_for_store(const Configuration& configuration, const
   const bool has_blocks = state && *state && (*state)->tip().height.value > 0;
   if (state && !has_blocks && stored->chain_id != genesis.chain_id && !genesis_layout_warning(*stored).empty())
     return fail(Reason::STORE_OTHER_NETWORK, directory.string(),
-                "the store has no blocks, and was created from a copy of the genesis document with other line ends. "
-                "That copy had the chain id " +
-                    stored->chain_id.hex() + ", but the current file has " + genesis.chain_id.hex() +
+                "the store has no blocks, and was created from a copy of the genesis document with other line ends",
+                "That copy had the chain id " + stored->chain_id.hex() + ", but the current file has " +
+                    genesis.chain_id.hex() +
                     ". If the other participants have the current file's chain id, move this store folder away, keep "
                     "the vote journal, and start the node. Otherwise restore the earlier copy.");
   return StoreGenesis{*std::move(stored), has_blocks};
@@ -258,9 +254,8 @@ Result<Startup> prepare(Identity identity, const Configuration& configuration, T
   auto& [genesis, key] = identity;
 
   if (const auto made = make_folder(configuration.data_dir); !made)
-    return fail(
-        Reason::STORE_IO, configuration.data_dir.string(),
-        made.error().message + ". Check node.data_dir, the permissions of its parent folder, and the free disk space.");
+    return fail(Reason::STORE_IO, configuration.data_dir.string(), made.error().message.cause(),
+                "Check node.data_dir, the permissions of its parent folder, and the free disk space.");
   const auto directory = configuration.data_dir / "store";
   TRY_ASSIGN(auto store, open_store_of(configuration, genesis));
   if (const std::string warning = genesis_layout_warning(genesis);

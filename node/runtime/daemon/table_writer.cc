@@ -309,10 +309,9 @@ Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height 
   }
   // The store may have lost its newest blocks. Retry later, after it has fetched them from peers.
   if (store->tip().height < std::max(at_least, filling.position().height))
-    return fail(Reason::UNAVAILABLE, "tables",
-                "the query tables are ahead of the store (the node's database). They include blocks that are missing "
-                "from this node's "
-                "ledger. The node will update the tables after it has fetched the missing blocks.");
+    return fail(Reason::UNAVAILABLE, "tables", "the query tables are ahead of the store (the node's database)",
+                "They include blocks that are missing from this node's ledger. The node will update the tables after "
+                "it has fetched the missing blocks.");
   // Without a block, the records are those of the genesis state.
   if (filling.have_records() && store->tip().height > Height{})
     TRY(filling.catch_up([] { return std::vector<tables::TableBlock>(); }, records_of(*store),

@@ -85,7 +85,7 @@ std::vector<ViewingKeyFinding> check_viewing_keys(const Configuration& configura
 
   Keyring keyring(chain_id);
   if (const auto added = keyring.add_folder(directory); !added)
-    add(FindingKind::kProblem, added.error().field, ": ", added.error().message);
+    add(FindingKind::kProblem, added.error().field, ": ", added.error().message.text());
   if (const auto names = world_readable_secrets(directory); !names.empty())
     add(FindingKind::kProblem, "every user may read these files in ", folder, ": ", absl::StrJoin(names, ", "),
         ". Restrict them with `chmod 600`.");

@@ -45,7 +45,8 @@ Result<std::unique_ptr<Upload>> Upload::begin(Parts parts, const DocumentId& id,
   if (listed && listed->bytes() != bytes)
     return fail(Reason::EXISTS_ALREADY, "bytes",
                 "the ledger lists this document with " + std::to_string(listed->bytes()) + " bytes, but the file has " +
-                    std::to_string(bytes) + ". Upload the original file, or withdraw the document first.");
+                    std::to_string(bytes),
+                "Upload the original file, or withdraw the document first.");
   if (!listed) {
     TRY(check_could_be_added(*state, id.party, bytes));
     TRY(parts.files.check_incoming_limits(id, bytes));

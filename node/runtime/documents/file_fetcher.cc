@@ -142,7 +142,7 @@ void FileFetcher::interrupt_download() {
 }
 
 void FileFetcher::pause_for_disk(const Error& why, TimeMs now) {
-  disk_problem_ = why.message;
+  disk_problem_ = why.message.text();
   disk_paused_until_ = TimeMs{now.value + kDiskPauseMs};
   download_.reset();
   interrupted_.clear();

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstring>
 #include <utility>
 
 #include "proto/base/assert.h"
@@ -15,9 +16,8 @@ namespace {
 
 /// Rewords an error of the file system without its path, because clients see it.
 std::unexpected<Error> disk_error(std::string_view step, const Error& cause) {
-  const std::string why = cause.message.substr(cause.message.rfind(':') + 1);
   return fail(is_out_of_space(cause) ? Reason::NO_SPACE : Reason::STORE_IO, "documents",
-              "the node could not " + std::string(step) + ":" + why);
+              "the node could not " + std::string(step) + ": " + std::strerror(cause.system_code));
 }
 
 /// Converts errno to an error.

@@ -72,12 +72,12 @@ Result<void> FileStore::check_incoming_limits(const DocumentId& id, std::uint64_
     bytes += size_of_file(path).value_or(0);
   }
   if (files <= kIncomingFilesMax && bytes <= kIncomingBytesMax) return {};
-  return fail(Reason::NO_SPACE, "documents",
-              "this node keeps at most " + std::to_string(kIncomingFilesMax) + " uploaded files or " +
-                  std::to_string(kIncomingBytesMax >> 20) + " MiB of " + id.party +
-                  " that are not on the ledger yet. Submit document.add for the earlier files, use another node, or "
-                  "wait until the node deletes them after " +
-                  std::to_string(kIncomingDays) + " days.");
+  return fail(
+      Reason::NO_SPACE, "documents",
+      "this node keeps at most " + std::to_string(kIncomingFilesMax) + " uploaded files or " +
+          std::to_string(kIncomingBytesMax >> 20) + " MiB of " + id.party + " that are not on the ledger yet",
+      "Submit document.add for the earlier files, use another node, or wait until the node deletes them after " +
+          std::to_string(kIncomingDays) + " days.");
 }
 
 Result<std::unique_ptr<FileWriter>> FileStore::begin(const DocumentId& id, std::uint64_t bytes) {
@@ -95,7 +95,7 @@ FileState FileStore::settle(const DocumentId& id, std::uint64_t bytes) {
   std::error_code ignored;
   if (size_of_file(incoming_path(id)) == bytes) {
     if (const auto moved = move_document_file(incoming_path(id), stored_path(id)); !moved)
-      log_event(Level::kWarn, "document_not_stored", {{"document", id.text()}, {"why", moved.error().message}});
+      log_event(Level::kWarn, "document_not_stored", {{"document", id.text()}, {"why", moved.error().message.text()}});
   }
   const std::optional<std::uint64_t> stored = size_of_file(stored_path(id));
   if (stored == bytes) {

@@ -86,7 +86,7 @@ bool Mailer::send(const office::Notice& notice) {
   }();
   const Result<void> stored = with_outbox([&](Outbox& outbox) { return store(outbox, *mail, topic); });
   if (!stored) {
-    drop(1, stored.error().message);
+    drop(1, stored.error().message.text());
     return false;
   }
   const std::lock_guard lock(wake_mutex_);
@@ -147,7 +147,7 @@ void Mailer::run() {
   std::string logged_error;
   for (bool is_stopping = false; !is_stopping;) {
     const Result<bool> has_more = work();
-    const std::string error = has_more ? "" : has_more.error().message;
+    const std::string error = has_more ? "" : has_more.error().message.text();
     if (!error.empty() && error != logged_error) log_event(Level::kWarn, "mail_paused", {{"why", error}});
     logged_error = error;
     std::unique_lock lock(wake_mutex_);
@@ -227,7 +227,7 @@ Result<void> Mailer::store_news(Outbox& outbox, const LedgerNews& news, const Se
   }
   Result<void> stored = store(outbox, *mail, topic_of(news));
   if (stored || stored.error().reason != Reason::RECORD_FULL) return stored;
-  drop(1, stored.error().message);
+  drop(1, stored.error().message.text());
   return {};
 }
 

@@ -110,7 +110,7 @@ Result<void> Outbox::transact(const std::function<Result<void>()>& work) {
 Result<void> Outbox::add(const WaitingMail& mail, TimeMs now) {
   TRY_ASSIGN(const auto waiting, size());
   if (waiting >= kWaitingMailsMax)
-    return fail(Reason::RECORD_FULL, "mail", "the outbox is full. Check that sendmail delivers the node's messages.");
+    return fail(Reason::RECORD_FULL, "mail", "the outbox is full", "Check that sendmail delivers the node's messages.");
   TRY(execute("INSERT INTO messages (recipient, message, trader, topic, created_ms) VALUES (?, ?, ?, nullif(?, ''), ?)",
               mail.to, mail.message, mail.trader, mail.topic, now.value));
   return {};
@@ -246,7 +246,7 @@ std::string outbox_problem(const std::filesystem::path& file) {
                      "open invitations again."
                : "";
   const Result<std::int64_t> failed = count_failed_messages(file);
-  if (!failed) return "cannot read " + file.string() + ": " + failed.error().message + ". Check the disk.";
+  if (!failed) return "cannot read " + file.string() + ": " + failed.error().message.text() + ". Check the disk.";
   if (*failed == 0) return {};
   return "sendmail has not accepted " + std::to_string(*failed) +
          " of the waiting messages. See mail_failed in the node's log for the reason.";

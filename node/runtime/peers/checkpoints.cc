@@ -90,11 +90,11 @@ CheckpointVote Checkpoints::sign(LogSize size, const Digest& root, const SecretK
 Result<void> Checkpoints::add(std::size_t peer, const CheckpointVote& vote) {
   const Checkpoint checkpoint{origin_, vote.size, vote.root};
   if (!verify_checkpoint_signature(checkpoint, vote.key, vote.signature))
-    return fail(Reason::BAD_SIGNATURE, "signature",
-                "the checkpoint's signature is invalid. The peer is faulty or runs an incompatible release.");
+    return fail(Reason::BAD_SIGNATURE, "signature", "the checkpoint's signature is invalid",
+                "The peer is faulty or runs an incompatible release.");
   if (!verify_cosignature(checkpoint.text(), vote.key, vote.cosignature))
-    return fail(Reason::BAD_SIGNATURE, "cosignature",
-                "the checkpoint's cosignature is invalid. The peer is faulty or runs an incompatible release.");
+    return fail(Reason::BAD_SIGNATURE, "cosignature", "the checkpoint's cosignature is invalid",
+                "The peer is faulty or runs an incompatible release.");
   std::vector<std::function<void()>> calls;
   {
     const std::lock_guard lock(mutex_);

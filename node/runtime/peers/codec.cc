@@ -22,8 +22,8 @@ Result<consensus::VoteKind> decode_kind(v1::VoteKind kind) {
       return consensus::VoteKind::kFinalize;
     default:
       return fail(Reason::FIELD_OUT_OF_RANGE, "kind",
-                  "the kind of a vote must be notarize, nullify or finalize, the three consensus votes. The node that "
-                  "sent this data is faulty, or the data is damaged.");
+                  "the kind of a vote must be notarize, nullify or finalize, the three consensus votes",
+                  "The node that sent this data is faulty, or the data is damaged.");
   }
 }
 
@@ -40,8 +40,8 @@ Result<Digest> decode_block(std::string_view bytes) {
   if (bytes.empty()) return Digest{};
   auto digest = Digest::from_bytes(bytes);
   if (!digest)
-    return fail(Reason::MALFORMED, "block",
-                "a block digest must have 32 bytes. The node that sent this data is faulty, or the data is damaged.");
+    return fail(Reason::MALFORMED, "block", "a block digest must have 32 bytes",
+                "The node that sent this data is faulty, or the data is damaged.");
   return *digest;
 }
 
@@ -89,8 +89,8 @@ Result<consensus::Vote> decode(const v1::Vote& vote) {
   TRY_ASSIGN(auto block, decode_block(vote.block()));
   const auto signature = Signature::from_bytes(vote.signature());
   if (!signature)
-    return fail(Reason::MALFORMED, "signature",
-                "a signature must have 64 bytes. The node that sent this data is faulty, or the data is damaged.");
+    return fail(Reason::MALFORMED, "signature", "a signature must have 64 bytes",
+                "The node that sent this data is faulty, or the data is damaged.");
   return consensus::Vote{kind, Epoch{vote.epoch()}, View{vote.view()}, block, vote.validator(), *signature};
 }
 
@@ -99,15 +99,15 @@ Result<consensus::QuorumCertificate> decode(const v1::QuorumCertificate& certifi
   TRY_ASSIGN(auto block, decode_block(certificate.block()));
   if (certificate.validators_size() != certificate.signatures_size())
     return fail(Reason::MALFORMED, "signatures",
-                "a quorum certificate must have one signature for each validator that it lists. The node that sent "
-                "this data is faulty, or the data is damaged.");
+                "a quorum certificate must have one signature for each validator that it lists",
+                "The node that sent this data is faulty, or the data is damaged.");
   consensus::QuorumCertificate out{
       kind, Epoch{certificate.epoch()}, View{certificate.view()}, block, Height{certificate.height()}, {}, {}, {}};
   for (int i = 0; i < certificate.validators_size(); ++i) {
     const auto signature = Signature::from_bytes(certificate.signatures(i));
     if (!signature)
-      return fail(Reason::MALFORMED, "signatures",
-                  "a signature must have 64 bytes. The node that sent this data is faulty, or the data is damaged.");
+      return fail(Reason::MALFORMED, "signatures", "a signature must have 64 bytes",
+                  "The node that sent this data is faulty, or the data is damaged.");
     out.validators.push_back(certificate.validators(i));
     out.signatures.push_back(*signature);
   }

@@ -18,9 +18,8 @@ namespace {
 Result<Digest> digest_field(const char* field, const std::string& bytes) {
   auto digest = Digest::from_bytes(bytes);
   if (!digest)
-    return fail(Reason::MALFORMED, field,
-                "a digest must have 32 bytes, but one in a peer's message does not. The peer is faulty or runs an "
-                "incompatible release.");
+    return fail(Reason::MALFORMED, field, "a digest must have 32 bytes, but one in a peer's message does not",
+                "The peer is faulty or runs an incompatible release.");
   return *digest;
 }
 
@@ -28,8 +27,8 @@ template <typename Repeated>
 Result<std::vector<Digest>> digests(const char* field, const Repeated& repeated, int most) {
   if (repeated.size() > most)
     return fail(Reason::FIELD_OUT_OF_RANGE, field,
-                "this list in a peer's message may have at most " + std::to_string(most) +
-                    " digests. The peer is faulty or runs an incompatible release.");
+                "this list in a peer's message may have at most " + std::to_string(most) + " digests",
+                "The peer is faulty or runs an incompatible release.");
   std::vector<Digest> out;
   for (const auto& bytes : repeated) {
     TRY_ASSIGN(auto digest, digest_field(field, bytes));
@@ -44,7 +43,7 @@ Result<PeerInput> open_proposal(const v1::Proposal& message) {
   TRY_ASSIGN(auto ids, digests("envelope_ids", message.envelope_ids(), kEnvelopeIdsMax));
   if (ids.size() != header.count)
     return fail(Reason::MALFORMED, "envelope_ids",
-                "the number of envelope ids differs from the count in the block record that the peer sent with them. "
+                "the number of envelope ids differs from the count in the block record that the peer sent with them",
                 "The peer is faulty or runs an incompatible release.");
   const consensus::BlockRef block{block_digest(message.record_leaf()), header.parent, header.height, header.view,
                                   !header.next_validators.is_zero()};
@@ -59,8 +58,8 @@ Result<CheckpointVote> open_checkpoint(const v1::CosignedCheckpoint& message) {
   const auto cosignature = Signature::from_bytes(message.cosignature());
   if (!key || !signature || !cosignature)
     return fail(Reason::MALFORMED, "checkpoint",
-                "in a peer's checkpoint, a key must have 32 bytes, and each signature 64 bytes. The peer is faulty or "
-                "runs an incompatible release.");
+                "in a peer's checkpoint, a key must have 32 bytes, and each signature 64 bytes",
+                "The peer is faulty or runs an incompatible release.");
   return CheckpointVote{LogSize{checkpoint.size()}, root, *key, *signature, {message.time_s(), *cosignature}};
 }
 
@@ -163,9 +162,8 @@ Result<PeerInput> open_kind(const v1::PeerMessage& message) {
                                                  View{message.certificate_request().from_view()},
                                                  message.certificate_request().finalization_only()};
     default:
-      return fail(
-          Reason::MALFORMED, "kind",
-          "this node does not support this kind of message from a peer. Check whether the peer runs a newer release.");
+      return fail(Reason::MALFORMED, "kind", "this node does not support this kind of message from a peer",
+                  "Check whether the peer runs a newer release.");
   }
 }
 
@@ -176,8 +174,8 @@ Result<LogRangeFrame> open_range(const v1::LogRange& message) {
   TRY_ASSIGN(auto consistency, digests("consistency", message.consistency(), 128));
   if (static_cast<std::size_t>(message.leaves_size()) > kRangeLeavesMax)
     return fail(Reason::FIELD_OUT_OF_RANGE, "leaves",
-                "a peer may send at most " + std::to_string(kRangeLeavesMax) +
-                    " log entries in one message. The peer is faulty or runs an incompatible release.");
+                "a peer may send at most " + std::to_string(kRangeLeavesMax) + " log entries in one message",
+                "The peer is faulty or runs an incompatible release.");
   return LogRangeFrame{LogIndex{message.first_index()},
                        LogSize{message.target_size()},
                        std::move(before),
@@ -240,9 +238,8 @@ bool PeerInbox::may_process_inline(std::size_t peer) {
 bool PeerInbox::parse(std::size_t peer, FrameJob& job) {
   auto message = std::make_shared<v1::PeerMessage>();
   if (!message->ParseFromString(job.frame->bytes())) {
-    punish_(peer, Error{Reason::MALFORMED, "frame",
-                        "the data from a peer cannot be parsed as a PeerMessage. The peer is faulty or runs an "
-                        "incompatible release."});
+    punish_(peer, Error{Reason::MALFORMED, "frame", "the data from a peer cannot be parsed as a PeerMessage",
+                        "The peer is faulty or runs an incompatible release."});
     return false;
   }
   job.message = std::move(message);

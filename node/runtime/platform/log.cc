@@ -188,7 +188,7 @@ void log_event(Level level, std::string_view event, LogFields fields) {
 }
 
 std::string describe_peer_error(Error error) {
-  if (!error.message.ends_with('.')) error.message += '.';
+  error.message.add_remedy(Remedy::none());
   return error.to_string();
 }
 

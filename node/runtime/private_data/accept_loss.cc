@@ -20,14 +20,14 @@ namespace kimberlite::runtime::private_data {
 namespace {
 
 /// A loss, and the change after which the node no longer misses anything. It returns AcceptedLoss::kept.
-struct Remedy {
+struct LossRemedy {
   std::string what;
   std::function<Result<std::filesystem::path>()> apply;
 };
 
 std::unexpected<Error> not_a_loss(const Finding& finding) {
   return fail(Reason::WRONG_STATE, std::string(finding.part),
-              "nothing was changed, because the data may still be complete. Fix this first: " + finding.problem);
+              "nothing was changed, because the data may still be complete", "Fix this first: " + finding.problem);
 }
 
 /// Renames a database together with its journals. Returns the new name, or an empty path if there is no database.
@@ -46,16 +46,16 @@ Result<void> accept_attachments(const Places& places, const office::LostAttachme
   return write_accepted_attachments(places.data_dir, ids);
 }
 
-Result<Remedy> attachments_remedy(const Places& places) {
+Result<LossRemedy> attachments_remedy(const Places& places) {
   TRY_ASSIGN(const auto lost, lost_attachments(places));
-  return Remedy{absl::StrCat(lost.size(), " of the attached files. Their applications still list them."),
-                [places, lost]() -> Result<std::filesystem::path> {
-                  TRY(accept_attachments(places, lost));
-                  return std::filesystem::path();
-                }};
+  return LossRemedy{absl::StrCat(lost.size(), " of the attached files. Their applications still list them."),
+                    [places, lost]() -> Result<std::filesystem::path> {
+                      TRY(accept_attachments(places, lost));
+                      return std::filesystem::path();
+                    }};
 }
 
-Result<Remedy> store_remedy(const Places& places, office::StoreKind kind, const Finding& finding, TimeMs now) {
+Result<LossRemedy> store_remedy(const Places& places, office::StoreKind kind, const Finding& finding, TimeMs now) {
   const auto checked = open_and_check(places, kind);
   if (checked || checked.error().reason != Reason::STORE_CORRUPT) return not_a_loss(finding);
   auto store = office::Store::open(finding.file, kind);
@@ -72,13 +72,13 @@ Result<Remedy> store_remedy(const Places& places, office::StoreKind kind, const 
       TRY(accept_attachments(places, lost_attachments(places).value_or(office::LostAttachments())));
     return kept;
   };
-  return Remedy{absl::StrCat("records in ", finding.file.filename().string(), " (", checked.error().message,
-                             "). The node carries on with ",
-                             is_usable ? "the records that this file has." : "a new, empty file."),
-                apply};
+  return LossRemedy{absl::StrCat("records in ", finding.file.filename().string(), " (", checked.error().message.text(),
+                                 "). The node carries on with ",
+                                 is_usable ? "the records that this file has." : "a new, empty file."),
+                    apply};
 }
 
-Remedy refusals_remedy(const Places& places, TimeMs now) {
+LossRemedy refusals_remedy(const Places& places, TimeMs now) {
   const auto apply = [places, now]() -> Result<std::filesystem::path> {
     const std::filesystem::path file = places.refusals_file();
     const bool is_damaged = tables::is_damaged(file, [] { return false; });
@@ -91,24 +91,24 @@ Remedy refusals_remedy(const Places& places, TimeMs now) {
   return {"the earlier rejections in refusals.sqlite. The node carries on with the later ones.", apply};
 }
 
-Result<Remedy> keys_remedy(const Places& places, const Finding& finding) {
+Result<LossRemedy> keys_remedy(const Places& places, const Finding& finding) {
   KeysRecord record = read_keys_record(places.data_dir);
   Keyring keyring(places.chain_id);
   // A file that cannot be read now may have one of the missing keys.
   if (const auto added = keyring.add_folder(places.viewing_keys_dir); !added)
-    return not_a_loss({finding.part, finding.file, added.error().field + ": " + added.error().message});
+    return not_a_loss({finding.part, finding.file, added.error().field + ": " + added.error().message.text()});
   const KeysRecord missing = missing_keys(places, record, keyring);
   if (!missing.keys.empty()) record.accepted_up_to = std::max(record.accepted_up_to, missing.keys.rbegin()->first);
   std::erase_if(record.keys, [&](const auto& key) { return missing.keys.contains(key.first); });
   std::erase_if(record.exports, [&](const std::string& name) { return missing.exports.contains(name); });
-  return Remedy{describe_keys(missing) + ". The node carries on with its other keys and exports.",
-                [places, record]() -> Result<std::filesystem::path> {
-                  TRY(write_keys_record(places.data_dir, record));
-                  return std::filesystem::path();
-                }};
+  return LossRemedy{describe_keys(missing) + ". The node carries on with its other keys and exports.",
+                    [places, record]() -> Result<std::filesystem::path> {
+                      TRY(write_keys_record(places.data_dir, record));
+                      return std::filesystem::path();
+                    }};
 }
 
-Result<Remedy> remedy_for(const Places& places, const Finding& finding, TimeMs now) {
+Result<LossRemedy> remedy_for(const Places& places, const Finding& finding, TimeMs now) {
   for (const office::StoreKind kind : kStoreKinds)
     if (finding.part == part_of(kind)) return store_remedy(places, kind, finding, now);
   if (finding.part == kAttachmentsPart) return attachments_remedy(places);
@@ -120,13 +120,13 @@ Result<Remedy> remedy_for(const Places& places, const Finding& finding, TimeMs n
 Result<AcceptedLoss> accept_loss(const Places& places, std::string_view part, std::string_view user, TimeMs now,
                                  const std::function<Result<void>()>& before_change) {
   if (storage::is_in_use(places.data_dir / "store"))
-    return fail(Reason::STORE_LOCKED, places.data_dir.string(),
-                "the node is running. Stop it, and run the command again.");
+    return fail(Reason::STORE_LOCKED, places.data_dir.string(), "the node is running",
+                "Stop it, and run the command again.");
   const std::vector<Finding> findings = inspect(places);
   const auto finding = std::ranges::find(findings, part, &Finding::part);
   if (finding == findings.end() || finding->problem.empty())
-    return fail(Reason::WRONG_STATE, std::string(part),
-                "the node has not lost this part, so nothing was changed. `kimberlited doctor` names the lost parts.");
+    return fail(Reason::WRONG_STATE, std::string(part), "the node has not lost this part, so nothing was changed",
+                "`kimberlited doctor` names the lost parts.");
   TRY_ASSIGN(auto remedy, remedy_for(places, *finding, now));
   TRY(before_change());
   TRY(log_accepted_loss(places.data_dir, printable(absl::StrCat(format_time(now), " ", std::string(user),

@@ -51,7 +51,7 @@ std::optional<Finding> inspect_viewing_keys(const Places& places) {
   Keyring keyring(places.chain_id);
   const auto added = keyring.add_folder(places.viewing_keys_dir);
   std::string problem = keys_problem(places, missing_keys(places, record, keyring));
-  if (problem.empty() && !added) problem = added.error().field + ": " + added.error().message;
+  if (problem.empty() && !added) problem = added.error().field + ": " + added.error().message.text();
   return Finding{kViewingKeysPart, places.viewing_keys_dir, std::move(problem)};
 }
 
@@ -105,7 +105,7 @@ std::string store_problem(const Places& places, office::StoreKind kind, const Er
       " in ", places.file(kind).string(), " cannot be opened");
   if (tables::is_inaccessible(places.file(kind)))
     return subject + ": make sure that it is a regular file that the node's user can read and write";
-  const std::string problem = absl::StrCat(subject, " (", error.message, "): ");
+  const std::string problem = absl::StrCat(subject, " (", error.message.text(), "): ");
   if (error.reason == Reason::STORE_NEWER_FORMAT) return problem + "install the release that wrote it";
   if (error.reason != Reason::STORE_CORRUPT)
     return problem + "close any other program that has the file open, and check the disk";

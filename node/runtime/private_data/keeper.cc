@@ -135,15 +135,17 @@ bool Keeper::knows_its_past() const {
 
 Result<void> Keeper::check_ownership(office::StoreKind kind) const {
   if (!office::is_current_node(*parts_.snapshot(), parts_.participant, parts_.node_key))
-    return fail(Reason::UNAVAILABLE, std::string(part_of(kind)),
-                "this node is not the current node of " + parts_.participant +
-                    ", so it does not change the office's records or notes. It has been replaced, or its new key is "
-                    "not in use yet. Use the current node, or ask your administrator.");
+    return fail(
+        Reason::UNAVAILABLE, std::string(part_of(kind)),
+        "this node is not the current node of " + parts_.participant +
+            ", so it does not change the office's records or notes",
+        "It has been replaced, or its new key is not in use yet. Use the current node, or ask your administrator.");
   // Peers reject a node that was replaced long ago, so its own log never tells it.
   if (has_progressed_ && knows_its_past()) return {};
   return fail(Reason::UNAVAILABLE, std::string(part_of(kind)),
               "this node has not joined the network since it started, so it cannot tell whether its records are the "
-              "current ones. Try again when the node is ready.");
+              "current ones",
+              "Try again when the node is ready.");
 }
 
 Result<void> Keeper::use_store(office::StoreKind kind, bool is_write,
@@ -344,7 +346,7 @@ void Keeper::erase_due_data() {
     return retained;
   });
   if (done) return;
-  log_event(Level::kWarn, "erasure_delayed", {{"part", done.error().field}, {"why", done.error().message}});
+  log_event(Level::kWarn, "erasure_delayed", {{"part", done.error().field}, {"why", done.error().message.text()}});
   erasures_reread_ = {};
   erasure_retry_at_ = std::chrono::steady_clock::now() + kErasureRetryInterval;
 }

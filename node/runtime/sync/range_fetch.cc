@@ -26,17 +26,18 @@ Result<void> verify_range(const LogRangeFrame& range, const Digest& root) {
   if (range.before.size() != static_cast<std::size_t>(std::popcount(range.first.value)))
     return fail(Reason::MALFORMED, "log_range.before",
                 "a peer sent log entries with the wrong number of hashes for the earlier part of the log (one is "
-                "required for each set bit of first_index). The peer is faulty or runs an incompatible release.");
+                "required for each set bit of first_index)",
+                "The peer is faulty or runs an incompatible release.");
   if (range.leaves.empty())
     return fail(Reason::PROOF_TRUNCATED, "log_range.leaves",
-                "a peer's response lacks the log entry at index " + std::to_string(range.first.value) +
-                    ". If this repeats, notify the peer's operator.");
+                "a peer's response lacks the log entry at index " + std::to_string(range.first.value),
+                "If this repeats, notify the peer's operator.");
   CompactRange extended(LogSize{range.first.value}, range.before);
   for (const auto& leaf : range.leaves) extended.append(leaf_hash(leaf));
   if (extended.size() > range.target)
     return fail(Reason::FIELD_OUT_OF_RANGE, "log_range.leaves",
-                "a peer sent log entries beyond the end of the log that this node is downloading. The peer is faulty "
-                "or runs an incompatible release.");
+                "a peer sent log entries beyond the end of the log that this node is downloading",
+                "The peer is faulty or runs an incompatible release.");
   return verify_consistency(extended.size(), extended.root(), range.target, root, range.consistency);
 }
 
@@ -137,9 +138,9 @@ void RangeFetch::on_range(std::size_t peer, LogRangeFrame range) {
   if (segment == segments_.end()) return;
   Result<void> verified = verify_range(range, root_);
   if (verified && range.leaves.size() > segment->count - segment->leaves.size())
-    verified = fail(
-        Reason::FIELD_OUT_OF_RANGE, "log_range.leaves",
-        "a peer sent more log entries than this node requested. The peer is faulty or runs an incompatible release.");
+    verified =
+        fail(Reason::FIELD_OUT_OF_RANGE, "log_range.leaves", "a peer sent more log entries than this node requested",
+             "The peer is faulty or runs an incompatible release.");
   if (!verified) {
     if (segment->requested_from == peer) release_request(*segment);
     byzantine_peers_.insert(peer);

@@ -132,10 +132,10 @@ void SnapshotSync::on_offer(std::size_t peer, const v1::SnapshotOffer& message) 
   // Honest nodes take no snapshot at a block that closes an epoch. A store imported from it would lack that epoch's
   // link, which names the current validator set.
   if (!header->next_validators.is_zero())
-    return parts_.punish(
-        peer, Error{Reason::PROOF_INVALID, "snapshot_offer.record_leaf",
-                    "a peer offered a state snapshot taken at a block that ends an epoch (changes the validators), "
-                    "which is not allowed. The peer is faulty or runs an incompatible release."});
+    return parts_.punish(peer, Error{Reason::PROOF_INVALID, "snapshot_offer.record_leaf",
+                                     "a peer offered a state snapshot taken at a block that ends an epoch (changes the "
+                                     "validators), which is not allowed",
+                                     "The peer is faulty or runs an incompatible release."});
   auto finalization = decode(message.finalization());
   if (!finalization) return parts_.punish(peer, finalization.error());
   if (offers_.empty()) first_offer_at_ = now();
@@ -315,14 +315,14 @@ Result<void> SnapshotSync::verify_target() const {
   const ValidatorSet& voters = *sets_.for_epoch(target_->header.epoch);
   const auto& votes = target_->finalization;
   if (target_->header.chain_id != genesis_.chain_id)
-    return fail(Reason::WRONG_NETWORK, "snapshot_offer.record_leaf",
-                "the offered snapshot belongs to another network. The peer that offered this copy of the ledger's "
-                "state is faulty.");
+    return fail(Reason::WRONG_NETWORK, "snapshot_offer.record_leaf", "the offered snapshot belongs to another network",
+                "The peer that offered this copy of the ledger's state is faulty.");
   if (target_->header.validators != voters.digest() || votes.kind != consensus::VoteKind::kFinalize ||
       votes.block != target_->block)
     return fail(Reason::PROOF_INVALID, "snapshot_offer.finalization",
                 "the validators' signatures that a peer sent with its state snapshot do not prove that the snapshot's "
-                "block is final. The peer is faulty or runs an incompatible release.");
+                "block is final",
+                "The peer is faulty or runs an incompatible release.");
   return consensus::verify_message(votes, target_->header.epoch, voters.size(),
                                    consensus::Ed25519VoteVerifier(genesis_.chain_id, voters));
 }

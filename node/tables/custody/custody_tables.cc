@@ -41,7 +41,7 @@ Result<bool> hides_export_notes(Database& database) {
   return filter.step();
 }
 
-/// Returns the end of a message that names the number with one leading zero more or fewer, or "" if `records`, which is
+/// Returns a remedy that names the number with one leading zero more or fewer, or "" if `records`, which is
 /// kCertificatesOfNumberSql, finds neither.
 Result<std::string> advice_on_leading_zeros(Statement& records, const std::string& number) {
   if (!is_certificate_id(number)) return "";
@@ -51,7 +51,7 @@ Result<std::string> advice_on_leading_zeros(Statement& records, const std::strin
   for (const std::string& spelling : spellings) {
     records.reset();
     TRY_ASSIGN(const bool is_found, records.bind(0, std::string_view(spelling)).step());
-    if (is_found) return ". Check its leading zeros: the ledger has " + spelling + ".";
+    if (is_found) return "Check its leading zeros: the ledger has " + spelling + ".";
   }
   return "";
 }
@@ -73,12 +73,12 @@ Result<std::string> certificate_id_of(Database& database, const std::string& num
   const std::vector<std::string>& ids = in_use.empty() ? voided : in_use;
   if (ids.empty()) {
     TRY_ASSIGN(const std::string advice, advice_on_leading_zeros(records, number));
-    return fail(Reason::NOT_FOUND, "number", "the certificate " + quoted_excerpt(number) + " was not found" + advice);
+    return fail(Reason::NOT_FOUND, "number", "the certificate " + quoted_excerpt(number) + " was not found", advice);
   }
   if (ids.size() == 1) return ids.front();
   return fail(Reason::BAD_REQUEST, "number",
-              absl::StrCat("the printed number ", number, " has ", ids.size(),
-                           " records. Give one of their ids: ", absl::StrJoin(ids, ", "), "."));
+              absl::StrCat("the printed number ", number, " has ", ids.size(), " records"),
+              absl::StrCat("Give one of their ids: ", absl::StrJoin(ids, ", "), "."));
 }
 
 Result<Statement> trace_rows(Database& database, const std::string& number) {

@@ -185,10 +185,9 @@ Result<void> require_followed(Database& database, const Condition& subject) {
                                     "SELECT 1 FROM certificates WHERE same_area(exporter, zone, ?1)"));
   TRY_ASSIGN(const bool exists, found.bind(0, subject.value).step());
   if (exists) return {};
-  return fail(
-      Reason::NOT_FOUND, subject.column,
-      "no record names the " + subject.column + " " + quoted_excerpt(subject.value) +
-          (subject.column == "licence" ? ". Check its spelling and its capital letters." : ". Check its spelling."));
+  return fail(Reason::NOT_FOUND, subject.column,
+              "no record names the " + subject.column + " " + quoted_excerpt(subject.value),
+              subject.column == "licence" ? "Check its spelling and its capital letters." : "Check its spelling.");
 }
 
 Result<Followed> followed_by(Database& database, const Query& query) {
@@ -197,13 +196,12 @@ Result<Followed> followed_by(Database& database, const Query& query) {
   for (const Condition& condition : query.conditions)
     if (is_trade_argument(query, condition)) (condition.column == "mined_in" ? places : subjects).push_back(condition);
   if (subjects.size() != 1)
-    return fail(Reason::BAD_REQUEST, "origin",
-                "the table holdings follows one origin, mining area or licence. Give exactly one of the conditions "
-                "origin, area and licence, such as origin=ZW.");
+    return fail(Reason::BAD_REQUEST, "origin", "the table holdings follows one origin, mining area or licence",
+                "Give exactly one of the conditions origin, area and licence, such as origin=ZW.");
   const Condition& subject = subjects.front();
   if (places.size() > (subject.column == "area" ? 1U : 0U))
-    return fail(Reason::BAD_REQUEST, "mined_in",
-                "names the participant of a mining area. Give it at most once, and only with the condition area.");
+    return fail(Reason::BAD_REQUEST, "mined_in", "names the participant of a mining area",
+                "Give it at most once, and only with the condition area.");
   if (subject.column == "origin") {
     TRY_ASSIGN(std::string origin, parse_followed_origin(subject.value));
     return Followed{Followed::Kind::kOrigins, std::move(origin)};

@@ -46,8 +46,8 @@ bool is_trade_argument(const Query& query, const Condition& condition) {
 Result<std::unique_ptr<RowSource>> compute_trade_rows(Database& database, const TradeTable& table, const Query& query) {
   for (const Condition& condition : query.conditions)
     if (is_trade_argument(query, condition) && (condition.kind != Condition::Kind::kEquals || condition.value.empty()))
-      return fail(Reason::BAD_REQUEST, condition.column,
-                  "must be one value, and cannot be empty or a range. Write " + condition.column + "=VALUE.");
+      return fail(Reason::BAD_REQUEST, condition.column, "must be one value, and cannot be empty or a range",
+                  "Write " + condition.column + "=VALUE.");
   static std::mutex one_at_a_time;
   const std::lock_guard lock(one_at_a_time);
   return table.rows(database, query);
@@ -57,8 +57,8 @@ Result<std::string> parse_followed_origin(std::string_view text) {
   std::string code = to_upper_ascii(text);
   if (code == to_upper_ascii(custody::kUnknownShare)) return std::string(custody::kUnknownShare);
   if (is_participant_code(code)) return code;
-  return fail(Reason::BAD_REQUEST, "origin",
-              quoted_excerpt(text) + " is not an origin. Give a code of two letters, such as ZW, or the word unknown.");
+  return fail(Reason::BAD_REQUEST, "origin", quoted_excerpt(text) + " is not an origin",
+              "Give a code of two letters, such as ZW, or the word unknown.");
 }
 
 }  // namespace kimberlite::tables

@@ -120,9 +120,8 @@ class WholeTradeReader {
   Result<void> read_goods() {
     TRY_ASSIGN(const auto columns, database_.describe("packed_certificates"));
     if (columns.empty())
-      return fail(Reason::NOT_FOUND, "table",
-                  "an older release wrote these tables, so they cannot follow origins. Wait until the node has "
-                  "rebuilt them, or write the file again with `kimberlite audit --sqlite`.");
+      return fail(Reason::NOT_FOUND, "table", "an older release wrote these tables, so they cannot follow origins",
+                  "Wait until the node has rebuilt them, or write the file again with `kimberlite audit --sqlite`.");
     TRY(read_records(kAllCertificatesSql, label_sql(followed_.kind).certificate, PackedSources::kGoods));
     return read_records(kAllLotsSql, label_sql(followed_.kind).lot, PackedSources::kGoods);
   }
@@ -236,7 +235,8 @@ class WholeTradeReader {
     if (trade_.graph.bytes() + trade_.keys.bytes() + trade_.packed_facts.bytes() <= limits_.graph_bytes) return {};
     return fail(Reason::OVERLOADED, "table",
                 absl::StrCat("the ledger's records need more than the ", limits_.graph_bytes,
-                             " bytes of memory that one query may use. Follow single certificates with `trace`."));
+                             " bytes of memory that one query may use"),
+                "Follow single certificates with `trace`.");
   }
 
   /// Does nothing if the certificate already has draws.

@@ -117,13 +117,12 @@ std::string about_sources(const SubjectSources& sources) {
 
 Result<Statement> lookup_rows(Database& database, const Query& query) {
   if (query.conditions.size() != 1 || query.conditions[0].column != "text" || !query.order.empty())
-    return fail(Reason::BAD_REQUEST, "text",
-                "the table lookup requires exactly one condition and cannot be sorted. Set text to an id or a name.");
+    return fail(Reason::BAD_REQUEST, "text", "the table lookup requires exactly one condition and cannot be sorted",
+                "Set text to an id or a name.");
   TRY_ASSIGN(const auto columns, database.describe("record_ids"));
   if (columns.empty())
-    return fail(Reason::NOT_FOUND, "table",
-                "an earlier release wrote these tables, so they lack the table lookup. Wait until the node has rebuilt "
-                "them, or write the file again.");
+    return fail(Reason::NOT_FOUND, "table", "an earlier release wrote these tables, so they lack the table lookup",
+                "Wait until the node has rebuilt them, or write the file again.");
   constexpr const char* kSql = R"(
       SELECT kind, NULL AS participant, id, 1 AS is_exact FROM record_ids WHERE id IN (?1, upper(?1))
       UNION SELECT kind, participant, id, search_key(id) = ?2 FROM named_subjects
@@ -154,10 +153,10 @@ Result<Comparison> compare_subject(const Condition& condition, std::size_t param
     if (kind == "area") sql = about_sources(kAreaSources);
   }
   if (sql.empty() || parts.back().empty())
-    return fail(
-        Reason::BAD_REQUEST, "subject",
-        "must be participant/CODE, trader/CODE/NAME, office/CODE/NAME, area/CODE/NAME or licence/ID, where CODE is a "
-        "participant's code, such as BW. Find the name in the table lookup.");
+    return fail(Reason::BAD_REQUEST, "subject",
+                "must be participant/CODE, trader/CODE/NAME, office/CODE/NAME, area/CODE/NAME or licence/ID, where "
+                "CODE is a participant's code, such as BW",
+                "Find the name in the table lookup.");
   const auto item = [&](int place) { return absl::StrCat("(?", parameter, " ->> ", place, ")"); };
   return Comparison{absl::StrReplaceAll(sql, {{"$code", item(0)}, {"$id", item(1)}}),
                     boost::json::serialize(boost::json::array{parts[1], parts.back()})};

@@ -17,7 +17,7 @@ Testbed::Testbed(const TestbedOptions& options) : incarnations_(options.nodes) {
   } else if (auto made = PacketSwitch::make(options.nodes, options.seed)) {
     packets = *std::move(made);
   } else {
-    why_no_namespaces_ = made.error().message;
+    why_no_namespaces_ = made.error().message.text();
     if (options.network == NetworkKind::kNamespaces) throw std::runtime_error(why_no_namespaces_);
   }
   cluster::NetworkOptions wanted;
@@ -85,13 +85,13 @@ void Testbed::make_relay(std::uint64_t seed) {
 
 void Testbed::make_disks(const Result<void>& mounts) {
   if (!mounts) {
-    why_no_disks_ = mounts.error().message;
+    why_no_disks_ = mounts.error().message.text();
     return;
   }
   for (std::size_t node = 0; node < nodes(); ++node) {
     auto disk = NodeDisk::make(network_->folder() / (code(node) + ".ext4"), data(node));
     if (!disk) {
-      why_no_disks_ = disk.error().message;
+      why_no_disks_ = disk.error().message.text();
       disks_.clear();
       return;
     }

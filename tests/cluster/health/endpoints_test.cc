@@ -72,7 +72,7 @@ TEST(Operator, HttpEndpointsServeLogMetricsAndHealth) {
   network.signal("IN", SIGKILL);
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
     const auto readiness = http.get("/readyz");
-    return !readiness && readiness.error().message.find("503") != std::string::npos;
+    return !readiness && readiness.error().message.text().find("503") != std::string::npos;
   }));
   EXPECT_EQ(http.get("/livez").value_or(""), "alive\n");
   const std::string& node = network.address("BW").grpc;
@@ -128,7 +128,7 @@ TEST(Operator, StalledNetworkIsReportedAlthoughAllNodesRespond) {
   for (const char* code : {"AE", "BW", "EC", "IN"})
     ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return knows_both(code); })) << code << "\n" << network.describe();
   const auto readiness = cli::HttpGet(network.address("BW").http, kHttpMs).get("/readyz");
-  EXPECT_NE(test::error_of(readiness).message.find("EC (online, but not voting), IN (online, but not voting)"),
+  EXPECT_NE(test::error_of(readiness).message.text().find("EC (online, but not voting), IN (online, but not voting)"),
             std::string::npos);
   const auto shown = run_cli_checked(network, {"status"}, kExitStandsStill);
   EXPECT_NE(shown.output.find("IN cannot vote, because its node is unreachable or is not voting"), std::string::npos)

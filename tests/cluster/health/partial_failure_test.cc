@@ -27,7 +27,7 @@ bool eventually_serves(const DaemonNetwork& network, const std::string& code, co
                        const std::string& text) {
   return wait_until(kWaitTimeoutMs, [&] {
     const auto response = cli::HttpGet(network.address(code).http, kHttpMs).get(path);
-    return (response ? *response : response.error().message).contains(text);
+    return (response ? *response : response.error().message.text()).contains(text);
   });
 }
 

@@ -94,7 +94,7 @@ TEST_F(CutOffNode, RespondsUnavailableInsteadOfRejecting) {
   const std::string bytes = shipment();
   const Error error = test::error_of(network_.client("IN").submit(bytes, kWaitTimeoutMs));
   EXPECT_EQ(error.reason, Reason::UNAVAILABLE);
-  EXPECT_THAT(error.message, HasSubstr("waiting for AE, BW, EC"));
+  EXPECT_THAT(error.message.text(), HasSubstr("waiting for AE, BW, EC"));
 
   v1::SignedEnvelope envelope;
   ASSERT_TRUE(envelope.ParseFromString(bytes));

@@ -29,7 +29,7 @@ using testing::Not;
 std::string response_text(const DaemonNetwork& network, const std::string& code, const std::string& path) {
   cli::HttpGet http(network.address(code).http, kHttpMs);
   const auto response = http.get(path);
-  return response ? *response : response.error().message;
+  return response ? *response : response.error().message.text();
 }
 
 TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {

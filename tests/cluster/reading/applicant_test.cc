@@ -45,7 +45,7 @@ TEST(Applicant, ReadsItsApplicationAndReviewsAndNothingElse) {
        {"/v1/record/certificate/BW-0000001", "/v1/proof/certificate/BW-0000001", "/v1/record/review/RM-IN",
         "/v1/actions?record=certificate/BW-0000001", "/v1/certificates", "/v1/events", "/v1/dollars",
         "/v1/search?text=1", "/v1/trace?number=BW-0000001", "/tile/entries/000.p/1", "/v1/log?from=0"})
-    ASSERT_THAT(test::error_of(http.get(closed)).message, HasSubstr("this network is members-only")) << closed;
+    ASSERT_THAT(test::error_of(http.get(closed)).message.text(), HasSubstr("this network is members-only")) << closed;
 
   cli::NodeClient grpc(address, kHttpMs);
   EXPECT_TRUE(grpc.state("review/RM-KE"));

@@ -116,7 +116,7 @@ TEST_F(Streams, EndWithAReasonWhenTheKeyIsRevoked) {
   const Result<void> ended = watched.get();
   ASSERT_FALSE(ended);
   EXPECT_EQ(ended.error().reason, Reason::PASS_REFUSED) << ended.error().to_string();
-  EXPECT_NE(ended.error().message.find("was revoked"), std::string::npos);
+  EXPECT_NE(ended.error().message.text().find("was revoked"), std::string::npos);
 }
 
 }  // namespace

@@ -120,7 +120,7 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
     return cli::HttpGet(address.http, kHttpMs, nullptr, trusted).get("/livez").has_value();
   };
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return responds(address.tls); }));
-  EXPECT_THAT(test::error_of(cli::HttpGet(address.http, kHttpMs).get("/livez")).message, HasSubstr("--tls"));
+  EXPECT_THAT(test::error_of(cli::HttpGet(address.http, kHttpMs).get("/livez")).message.text(), HasSubstr("--tls"));
   // The certificate expires tomorrow, so the node must warn.
   constexpr const char* kEnds = "the node's TLS certificate expires on ";
   EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
@@ -140,7 +140,7 @@ TEST(ClientTls, ServesAndReloadsTheOperatorsCertificate) {
   for (const std::string& trusted : std::vector<std::string>{"", folder / "other.pem", folder / "tls.key"}) {
     cli::NodeAddress mistaken = address;
     mistaken.tls = trusted;
-    EXPECT_THAT(test::error_of(cli::NodeClient(mistaken, kWaitTimeoutMs).status()).message, HasSubstr("--tls"))
+    EXPECT_THAT(test::error_of(cli::NodeClient(mistaken, kWaitTimeoutMs).status()).message.text(), HasSubstr("--tls"))
         << trusted;
   }
 

@@ -49,7 +49,7 @@ TEST_F(RegisterReader, EnforcesItsMemoryLimit) {
   EXPECT_THAT(test::must(run_reader_process(request, limits)).value(), HasSubstr("\"lines\":["));
   const Error error = test::error_of(run_reader_process(request + std::string(32UL * 1024 * 1024, 'x'), limits));
   EXPECT_EQ(error.reason, Reason::BAD_REQUEST);
-  EXPECT_THAT(error.message, HasSubstr("needs more than 16 MB of memory to read"));
+  EXPECT_THAT(error.message.text(), HasSubstr("needs more than 16 MB of memory to read"));
 }
 
 TEST_F(RegisterReader, InheritsNoFileDescriptors) {
@@ -60,10 +60,11 @@ TEST_F(RegisterReader, InheritsNoFileDescriptors) {
 }
 
 TEST_F(RegisterReader, ReportsEveryKindOfFailure) {
-  EXPECT_THAT(test::error_of(run_reader("exec sleep 60", std::chrono::seconds(1))).message,
+  EXPECT_THAT(test::error_of(run_reader("exec sleep 60", std::chrono::seconds(1))).message.text(),
               HasSubstr("needs more than 1 seconds to read"));
-  EXPECT_THAT(test::error_of(run_reader("echo '{\"lines\":['; kill -SEGV $$")).message, HasSubstr("or is damaged"));
-  EXPECT_THAT(test::error_of(run_reader("exec yes")).message, HasSubstr("needs more than 64 MB to display"));
+  EXPECT_THAT(test::error_of(run_reader("echo '{\"lines\":['; kill -SEGV $$")).message.text(),
+              HasSubstr("or is damaged"));
+  EXPECT_THAT(test::error_of(run_reader("exec yes")).message.text(), HasSubstr("needs more than 64 MB to display"));
   EXPECT_EQ(test::error_of(run_reader_process("{}\n", {.program = "/nothing"})).reason, Reason::UNAVAILABLE);
 }
 

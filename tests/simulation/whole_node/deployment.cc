@@ -409,7 +409,7 @@ void Deployment::submit_at(NodeId at, const std::string& envelope,
     if (result.outcome == runtime::Outcome::kRefused) {
       world.note(at, id.bytes[0], [&] {
         return "REFUSES " + id.hex().substr(0, 8) + ": " + std::string(reason_name(result.refusal.reason)) + " " +
-               result.refusal.message;
+               result.refusal.message.text();
       });
     }
     answered(result);
@@ -438,7 +438,7 @@ void Deployment::submit_certificate() {
     if (wrong_clocks_.contains(node) && result.refusal.field == "genesis_time") return;
     if (result.outcome == runtime::Outcome::kRefused && required_.contains(id) &&
         result.refusal.reason != Reason::UNAVAILABLE && result.refusal.reason != Reason::OVERLOADED)
-      throw simulation::Violation("L1", "an acceptable event is refused: " + result.refusal.message);
+      throw simulation::Violation("L1", "an acceptable event is refused: " + result.refusal.message.text());
   });
 }
 

@@ -154,7 +154,8 @@ class IdleJoin {
         .submit(deployment_.participants.register_node(id, key, deployment_.time.true_wall_ms()),
                 [result](const runtime::SubmitResult& outcome) { *result = outcome; });
     run_until("a registration is decided", [&] { return result->outcome != runtime::Outcome::kPending; });
-    require(result->outcome == runtime::Outcome::kFinal, "a registration is accepted: " + result->refusal.message);
+    require(result->outcome == runtime::Outcome::kFinal,
+            "a registration is accepted: " + result->refusal.message.text());
   }
 
   void change_key(NodeId id) {

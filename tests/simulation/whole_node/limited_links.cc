@@ -70,7 +70,8 @@ void LimitedLinks::receive(NodeId from, NodeId to, const std::string& packet) {
   stream.bytes_in_transit -= packet.size();
   for (std::string_view input = packet; !input.empty();) {
     auto frame = stream.decoder.next(input);
-    if (!frame) throw simulation::Violation("L1", "a send queue wrote an invalid stream: " + frame.error().message);
+    if (!frame)
+      throw simulation::Violation("L1", "a send queue wrote an invalid stream: " + frame.error().message.text());
     if (*frame) arrived_(from, to, std::make_shared<const std::string>(**std::move(frame)));
   }
   if (!streams_.at({to, from}).queue.on_flow(stream.decoder.take_flow(), TimeMs{world_.now_ms()}))

@@ -44,7 +44,7 @@ void Replay::apply(const BlockHeader& header, const std::string& leaf, LogIndex 
   if (!envelope) throw Violation("S2", where + envelope.error().to_string());
   if (!envelopes_.emplace((*envelope)->id(), index).second) throw Violation("S2", where + "final twice");
   const auto applied = ledger::apply_envelope(*this, {header.time_ms, header.epoch, header.is_recovery}, **envelope);
-  if (!applied) throw Violation("S2", where + applied.error().message);
+  if (!applied) throw Violation("S2", where + applied.error().message.text());
   for (const auto& [key, value] : applied->changes) state_[key] = value;
   range_.append(leaf_hash(leaf));
 }

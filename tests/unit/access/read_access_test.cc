@@ -49,7 +49,7 @@ class ReadAccessTest : public testing::Test {
     for (const bool is_public : {false, true}) {
       const Error error = test::error_of(reader(token, is_public));
       EXPECT_EQ(error.reason, Reason::PASS_REFUSED);
-      EXPECT_THAT(error.message, HasSubstr(why));
+      EXPECT_THAT(error.message.text(), HasSubstr(why));
     }
   }
 
@@ -100,7 +100,8 @@ TEST_F(ReadAccessTest, AnAdministratorReadsKeysButNoTradeOrOfficeRecords) {
     return redacted_record(administrator, key, world_.state().get(key));
   };
   EXPECT_TRUE(reads("key/" + office_key("BW").public_key().hex()));
-  EXPECT_THAT(test::error_of(reads("certificate/BW-0000001")).message, HasSubstr("An administrator can read only"));
+  EXPECT_THAT(test::error_of(reads("certificate/BW-0000001")).message.text(),
+              HasSubstr("An administrator can read only"));
   EXPECT_FALSE(may_read_log(administrator));
   EXPECT_TRUE(may_dry_run(administrator, signer.public_key().hex()));
   EXPECT_FALSE(may_dry_run(administrator, root("BW").public_key().hex()));
@@ -124,7 +125,8 @@ TEST_F(ReadAccessTest, AnApplicantReadsOnlyOpenRecordsAndItsOwnReviews) {
   EXPECT_EQ(applicant.scope, AccessScope::kOwnApplication);
   const auto reads = [&](const std::string& key) { return redacted_record(applicant, key, world_.state().get(key)); };
   EXPECT_TRUE(reads("application/KE"));
-  EXPECT_THAT(test::error_of(reads("certificate/BW-0000001")).message, HasSubstr("KE has not been admitted yet"));
+  EXPECT_THAT(test::error_of(reads("certificate/BW-0000001")).message.text(),
+              HasSubstr("KE has not been admitted yet"));
   EXPECT_FALSE(may_read_log(applicant));
   EXPECT_FALSE(may_list_records(applicant, "certificate/"));
   EXPECT_FALSE(may_dry_run(applicant, root("BW").public_key().hex()));
@@ -193,7 +195,7 @@ TEST_F(ReadAccessTest, UnknownHostNameMakesTheCallerAnonymous) {
     const Reader anonymous = asked_as(foreign);
     EXPECT_EQ(anonymous.scope, AccessScope::kOpenRecords) << foreign;
     const Error error = test::error_of(may_read_log(anonymous));
-    EXPECT_THAT(error.message, HasSubstr(std::string("does not recognize '") + foreign));
+    EXPECT_THAT(error.message.text(), HasSubstr(std::string("does not recognize '") + foreign));
   }
   EXPECT_EQ(asked_as("rebound.example", make_token(root("BW"))).scope, AccessScope::kEverything)
       << "an access token is accepted under any host name";
@@ -246,7 +248,8 @@ TEST_F(ReadAccessTest, ObserversAuditOnlyIfValuesAreConfidential) {
   const Reader restricted = *reader(make_token(observer("WDC")));
   for (const Result<void>& refused :
        {may_read_log(restricted), may_read_record(restricted, "certificate/BW-0000001", "")})
-    EXPECT_THAT(test::error_of(refused).message, HasSubstr("Only a network with confidential values lets observers"));
+    EXPECT_THAT(test::error_of(refused).message.text(),
+                HasSubstr("Only a network with confidential values lets observers"));
   world_ = confidential_network();
   const Reader auditor = *reader(make_token(observer("WDC")));
   EXPECT_TRUE(may_read_log(auditor));

@@ -43,15 +43,29 @@ TEST_F(RefusalTest, HidesPartiesOfAnotherTradersCertificate) {
   const ledger::Refusal refusal = refusal_for(trader("AE"), acknowledge(kNumber));
   EXPECT_EQ(refusal.reason, Reason::NOT_THE_IMPORTER);
   EXPECT_THAT(refusal.field, HasSubstr("number"));
-  EXPECT_THAT(refusal.message, Not(HasSubstr("EC")));
-  EXPECT_THAT(refusal_for(trader("AE"), void_certificate(kNumber)).message, Not(HasSubstr("BW")));
+  EXPECT_THAT(refusal.message.text(), Not(HasSubstr("EC")));
+  EXPECT_THAT(refusal_for(trader("AE"), void_certificate(kNumber)).message.text(), Not(HasSubstr("BW")));
+}
+
+TEST_F(RefusalTest, HidesTheRemedyTogetherWithTheCause) {
+  auto content = std::make_unique<v1::Envelope>();
+  content->set_participant("AE");
+  *content->add_events() = acknowledge(kNumber);
+  const OpenedEnvelope envelope("", Digest{}, trader("AE").public_key(), std::move(content));
+  const Explanation secret("EC has confirmed it", "Undo that" + by_correction("correct.undo") + in_field("late_cause"));
+  const Explanation shown =
+      redacted_refusal(world_.state(), world_.now(), envelope, {Reason::WRONG_STATE, 0, "events[0]", secret}).message;
+  EXPECT_THAT(shown.cause(), HasSubstr("the details are hidden"));
+  EXPECT_FALSE(shown.has_own_remedy());
+  EXPECT_TRUE(shown.remedy().corrections().empty());
+  EXPECT_EQ(shown.remedy().field(), "");
 }
 
 TEST_F(RefusalTest, AFormerParticipantLearnsNothingAboutACertificate) {
-  EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
+  EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message.text(), HasSubstr("EC"));
   accept(world_, root("AE"), withdraw());
   world_.advance_days(14);
-  EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message, Not(HasSubstr("EC")));
+  EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message.text(), Not(HasSubstr("EC")));
 }
 
 TEST_F(RefusalTest, AnApplicantLearnsOnlyAboutItsOwnReviews) {
@@ -64,15 +78,16 @@ TEST_F(RefusalTest, AnApplicantLearnsOnlyAboutItsOwnReviews) {
     review.set_participant(reviewed);
     world_.state().put("review/RM-1", review);
     const v1::Event comment = AnyEvent(R"({"action":"review.comment","id":"RM-1","text":"We disagree."})").event;
-    EXPECT_EQ(refusal_for(root("KE"), comment).message.contains("the details are hidden"), reviewed != "KE");
+    EXPECT_EQ(refusal_for(root("KE"), comment).message.text().contains("the details are hidden"), reviewed != "KE");
   }
 }
 
 TEST_F(RefusalTest, KeepsMessageIfSignerMayReadTheRecord) {
-  EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message, HasSubstr("EC"));
+  EXPECT_THAT(refusal_for(office_key("AE"), confirm(kNumber, "BW")).message.text(), HasSubstr("EC"));
   accept(world_, trader("EC"), acknowledge(kNumber));
   accept(world_, office_key("EC"), confirm(kNumber, "EC"));
-  EXPECT_THAT(refusal_for(trader("EC"), acknowledge(kNumber)).message, HasSubstr("has already acknowledged receipt"));
+  EXPECT_THAT(refusal_for(trader("EC"), acknowledge(kNumber)).message.text(),
+              HasSubstr("has already acknowledged receipt"));
 }
 
 class PublicRefusalTest : public RefusalTest {
@@ -81,7 +96,7 @@ class PublicRefusalTest : public RefusalTest {
 };
 
 TEST_F(PublicRefusalTest, KeepsMessageOnAPublicLog) {
-  EXPECT_THAT(refusal_for(trader("AE"), acknowledge(kNumber)).message, HasSubstr("EC"));
+  EXPECT_THAT(refusal_for(trader("AE"), acknowledge(kNumber)).message.text(), HasSubstr("EC"));
 }
 
 }  // namespace

@@ -59,7 +59,7 @@ class CertificateWorkbookTest : public tables::HandmadeTablesTest {
   /// Returns these columns of each row, with "!" behind numbers and dates, or else the error.
   Lines cells(const std::string& query, const Lines& headings = {"Certificate number"}) {
     const auto workbook = download(query);
-    if (!workbook) return {workbook.error().message};
+    if (!workbook) return {workbook.error().message.text()};
     const auto rows = registers::read_workbook(workbook->bytes).value().at(0).rows;
     Lines lines(rows.size() - 1);
     for (const std::string& heading : headings) {
@@ -134,7 +134,7 @@ TEST_F(CertificateWorkbookTest, IsImportedWithEveryOriginAndNoQuestion) {
   for (const auto& question : file.reading.value().questions) ADD_FAILURE() << question.name << ": " << question.text;
   ASSERT_EQ(file.lines.size(), codes.size() - 1);
   for (std::size_t at = 0; at < file.lines.size(); ++at) {
-    ASSERT_TRUE(file.lines[at].event) << file.lines[at].fault.value().message;
+    ASSERT_TRUE(file.lines[at].event) << file.lines[at].fault.value().message.text();
     const v1::CertificateIssue& issue = file.lines[at].event->certificate_issue();
     EXPECT_THAT(issue.origins(), testing::ElementsAre(codes[at], codes[at + 1]));
     EXPECT_TRUE(issue.unknown_origin());

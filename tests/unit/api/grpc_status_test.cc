@@ -36,7 +36,25 @@ TEST(GrpcStatus, DetailsAreAGoogleRpcStatus) {
   ASSERT_TRUE(refusal.ParseFromString(detail.value()));
   EXPECT_EQ(refusal.reason(), "OVERLOADED");
   EXPECT_EQ(refusal.field(), error.field);
-  EXPECT_EQ(refusal.message(), error.message);
+  EXPECT_EQ(refusal.message(), error.message.text());
+}
+
+TEST(GrpcStatus, ADetailHasThePartsOfItsMessage) {
+  const v1::RefusalDetail detail = to_refusal_detail(
+      {Reason::WRONG_STATE, "number", "it is shipped", Remedy("Undo that.", {"correct.undo"}, "cause")});
+  EXPECT_EQ(detail.message(), "it is shipped. Undo that.");
+  EXPECT_EQ(detail.explanation().cause(), "it is shipped");
+  EXPECT_EQ(detail.explanation().remedy(), "Undo that.");
+  ASSERT_EQ(detail.explanation().corrections_size(), 1);
+  EXPECT_EQ(detail.explanation().corrections(0), "correct.undo");
+  EXPECT_EQ(detail.explanation().field(), "cause");
+  EXPECT_FALSE(to_refusal_detail({Reason::WRONG_STATE, "", "it is shipped"}).explanation().has_remedy());
+}
+
+TEST(GrpcStatus, ALongMessageStillFitsIntoTheMetadata) {
+  grpc::CallbackServerContext context;
+  const grpc::Status status = to_status({Reason::BAD_REQUEST, "key", std::string(2'200, 'x')}, context);
+  EXPECT_LT(status.error_message().size() + status.error_details().size(), 8'192U);
 }
 
 }  // namespace

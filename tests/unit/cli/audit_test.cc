@@ -189,9 +189,9 @@ TEST(Mirror, NamesTheAlteredLeafOfAFullBundle) {
   constexpr std::size_t kOffset = 5'000;
   tiles.files.at("tile/entries/000")[kOffset] ^= 1;
   const TemporaryFolder folder;
-  EXPECT_THAT(
-      test::error_of(mirror_log(tiles, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {})).message,
-      HasSubstr("leaf " + std::to_string(leaf_at(log, kOffset)) + " was altered"));
+  EXPECT_THAT(test::error_of(mirror_log(tiles, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {}))
+                  .message.text(),
+              HasSubstr("leaf " + std::to_string(leaf_at(log, kOffset)) + " was altered"));
 }
 
 TEST(Audit, ReportsMissingAndTruncatedFiles) {

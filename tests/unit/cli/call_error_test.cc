@@ -31,7 +31,26 @@ TEST(CallError, DecodesTheDetails) {
   const Error error = error_of_call({grpc::StatusCode::FAILED_PRECONDITION, "text", packed(wrong_network())}, kNode);
   EXPECT_EQ(error.reason, Reason::WRONG_NETWORK);
   EXPECT_EQ(error.field, "chain_id");
-  EXPECT_EQ(error.message, "another one");
+  EXPECT_EQ(error.message.text(), "another one");
+}
+
+TEST(CallError, PrefersTheExplanationToTheWording) {
+  v1::RefusalDetail refusal;
+  refusal.set_message("it was shipped. Undo that (event correct.undo).");
+  const Explanation recovered = explanation_of_refusal(refusal);
+  EXPECT_EQ(recovered.text(), refusal.message());
+  EXPECT_EQ(recovered.remedy().corrections(), std::vector<std::string>{"correct.undo"});
+
+  v1::RefusalExplanation& parts = *refusal.mutable_explanation();
+  parts.set_cause("it has left");
+  EXPECT_FALSE(explanation_of_refusal(refusal).has_own_remedy());
+  parts.set_remedy("Cancel it.");
+  parts.add_corrections("correct.cancel");
+  parts.set_field("late_cause");
+  const Explanation sent = explanation_of_refusal(refusal);
+  EXPECT_EQ(sent.text(), "it has left. Cancel it.");
+  EXPECT_EQ(sent.remedy().corrections(), std::vector<std::string>{"correct.cancel"});
+  EXPECT_EQ(sent.remedy().field(), "late_cause");
 }
 
 TEST(CallError, FallsBackToStatusCodeForUnknownReason) {
@@ -41,7 +60,7 @@ TEST(CallError, FallsBackToStatusCodeForUnknownReason) {
     const Error error = error_of_call({grpc::StatusCode::NOT_FOUND, "text", details}, kNode);
     EXPECT_EQ(error.reason, Reason::NOT_FOUND);
     EXPECT_EQ(error.field, kNode);
-    EXPECT_EQ(error.message, "text");
+    EXPECT_EQ(error.message.text(), "text");
   }
 }
 

@@ -28,10 +28,10 @@ TEST(Client, RejectsOversizedRequestsWithoutSending) {
   NodeClient nobody({.name = "nobody", .grpc = "127.0.0.1:1", .http = ""}, kTimeoutMs);
   const Error submitted = test::error_of(nobody.submit(std::string(kEnvelopeBytesMax + 1, 'x'), kTimeoutMs));
   EXPECT_EQ(submitted.reason, Reason::ENVELOPE_TOO_LARGE);
-  EXPECT_THAT(submitted.message, HasSubstr("60001 bytes, but at most 60000"));
+  EXPECT_THAT(submitted.message.text(), HasSubstr("60001 bytes, but at most 60000"));
   const Error state = test::error_of(nobody.state(std::string(kRequestBytesMax, 'x')));
   EXPECT_EQ(state.reason, Reason::BAD_REQUEST);
-  EXPECT_THAT(state.message, HasSubstr("at most 131072"));
+  EXPECT_THAT(state.message.text(), HasSubstr("at most 131072"));
 }
 
 constexpr std::int64_t kPatientMs = 60'000;
@@ -85,7 +85,7 @@ TEST(Client, ACommandSharesAConnectionUntilItFails) {
   constexpr std::int64_t kShortMs = 50;
   const Error silence = test::error_of(NodeClient(ledger.address(), kShortMs).envelope(Digest()));
   EXPECT_EQ(silence.reason, Reason::UNAVAILABLE);
-  EXPECT_THAT(silence.message, HasSubstr("--timeout"));
+  EXPECT_THAT(silence.message.text(), HasSubstr("--timeout"));
   EXPECT_NE(NodeConnection::to(ledger.address()), first);
 }
 

@@ -170,7 +170,7 @@ TEST_F(UnpublishedText, TheFilePublishesTheFindingsOfTheDigest) {
   EXPECT_EQ(publication.findings(0).text(), "Seals were unlocked");
   EXPECT_EQ(to_hex(ledger::digest_of_findings(publication.findings(), publication.findings_salt())),
             text_at(*reported, "findings_digest"));
-  EXPECT_THAT(report("Other findings").error().message, ::testing::HasSubstr("Name a new file"));
+  EXPECT_THAT(report("Other findings").error().message.text(), ::testing::HasSubstr("Name a new file"));
 }
 
 TEST_F(UnpublishedText, FindingsThatCouldNotBePublishedAreRefusedAtOnce) {

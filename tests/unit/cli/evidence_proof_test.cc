@@ -33,7 +33,7 @@ class EvidenceProof : public ::testing::Test {
   /// Returns the verification error for the pair, or "" if it is valid evidence.
   std::string fault(const v1::EvidencePair& pair) const {
     const auto held = check_evidence(pair, epochs_, genesis_);
-    return held ? "" : held.error().message;
+    return held ? "" : held.error().message.text();
   }
 
   GenesisDocument genesis_ = test_genesis();

@@ -261,7 +261,7 @@ TEST_F(ExchangedFiles, KeyFilesSurviveChangesAndWrapping) {
   }
   for (const std::string& copy : {std::string(locked).insert(72, "\n"), absl::StrReplaceAll(locked, {{" ", "\n"}})})
     EXPECT_EQ(std::get<ProtectedKey>(parse_key_file(copy, "k").value().key), encrypted);
-  EXPECT_THAT(parse_key_file(plain + "# a long\ncomment\n", "k").error().message, HasSubstr("wrapped"));
+  EXPECT_THAT(parse_key_file(plain + "# a long\ncomment\n", "k").error().message.text(), HasSubstr("wrapped"));
 }
 
 TEST_F(ExchangedFiles, PassphraseFilesSurviveChangesAndKeepTheirMeaning) {
@@ -334,8 +334,8 @@ TEST_F(ExchangedFiles, ADamagedProofIsNeverExcusedAsAnotherKindOfFile) {
   for (std::size_t at = 0; at < proof.size(); ++at) {
     std::string changed = proof;
     changed[at] = static_cast<char>(changed[at] ^ (1 << (at % 8)));
-    ASSERT_EQ(describe_wrong_file(changed, FileKind::kProof), "") << at;
-    ASSERT_EQ(describe_wrong_file(proof.substr(0, at + 1), FileKind::kProof), "") << at;
+    ASSERT_EQ(describe_wrong_file(changed, FileKind::kProof).text(), "") << at;
+    ASSERT_EQ(describe_wrong_file(proof.substr(0, at + 1), FileKind::kProof).text(), "") << at;
   }
 }
 

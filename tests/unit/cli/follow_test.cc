@@ -108,7 +108,7 @@ TEST(FollowLog, ReconnectsSilentlyWhenAccessTokenExpires) {
   EXPECT_EQ(followed.interruptions, 0);
   ASSERT_FALSE(followed.end);
   EXPECT_EQ(followed.end.error().reason, Reason::PASS_REFUSED);
-  EXPECT_EQ(followed.end.error().message, "the key was revoked");
+  EXPECT_EQ(followed.end.error().message.text(), "the key was revoked");
 }
 
 // A client without an authorized key must not retry forever.

@@ -257,7 +257,7 @@ TEST(ClientConfig, ReportsAllErrorsTogether) {
       parse_client_config("colour = 1\ndefault_node = \"X\"\n[nodes.BW]\ngprc = \"h:1\"\n[submit]\nIN = \"Y\"\n", "c"));
   EXPECT_EQ(error.reason, Reason::BAD_CONFIGURATION);
   for (const std::string part : {"colour", "default_node", "nodes.BW.gprc", "nodes.BW.grpc", "submit.IN"})
-    EXPECT_NE(error.message.find(part), std::string::npos) << part << " in " << error.message;
+    EXPECT_NE(error.message.text().find(part), std::string::npos) << part << " in " << error.message.text();
   EXPECT_FALSE(parse_client_config("nodes = 1", "c").has_value());
   EXPECT_EQ(parse_client_config("= 3", "c").error().field, "c:1");
 }

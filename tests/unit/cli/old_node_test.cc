@@ -70,8 +70,8 @@ TEST(OldNode, StatusFailsWithBothReleasesAndTheFix) {
   for (const Error& error : {test::error_of(later->get_future().get()), test::error_of(client.status())}) {
     EXPECT_EQ(error.reason, Reason::RELEASE_TOO_OLD);
     EXPECT_EQ(error.field, old.address().grpc);
-    EXPECT_THAT(error.message, testing::HasSubstr("runs release 0.3.0"));
-    EXPECT_THAT(error.message, testing::HasSubstr("operator to upgrade it"));
+    EXPECT_THAT(error.message.text(), testing::HasSubstr("runs release 0.3.0"));
+    EXPECT_THAT(error.message.text(), testing::HasSubstr("operator to upgrade it"));
     EXPECT_EQ(exit_code_of(error.reason), ExitCode::kUnreachable);
   }
 }

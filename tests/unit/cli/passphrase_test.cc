@@ -117,7 +117,7 @@ TEST_F(Passphrase, IsReadFromFile) {
     const auto refused = open_with(lines);
     ASSERT_FALSE(refused) << lines;
     EXPECT_EQ(refused.error().field, file_);
-    EXPECT_THAT(refused.error().message, HasSubstr("the first line of"));
+    EXPECT_THAT(refused.error().message.text(), HasSubstr("the first line of"));
   }
   set_passphrase_source((folder_.path() / "missing").string());
   EXPECT_EQ(load_key(file_).error().field, "--passphrase-file");

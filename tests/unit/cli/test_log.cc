@@ -79,7 +79,7 @@ void TestLog::add_block(const std::vector<std::string>& signed_envelopes, bool f
     const auto opened = open_envelope_unverified(bytes, genesis_.chain_id);
     ASSERT_TRUE(opened.has_value()) << opened.error().to_string();
     const auto applied = ledger::apply_envelope(*state_, {header.time_ms, header.epoch}, **opened);
-    ASSERT_TRUE(applied.has_value() || force) << applied.error().message;
+    ASSERT_TRUE(applied.has_value() || force) << applied.error().message.text();
     if (applied) state_->apply(applied->changes);
     add_leaf(encode_accepted_leaf(bytes));
   }

@@ -55,7 +55,7 @@ Result<GenesisDocument> found_with(const std::string& lines) {
 
 std::string founding_error(const std::string& lines) {
   const auto document = found_with(lines);
-  return document ? "accepted" : document.error().field + ": " + document.error().message;
+  return document ? "accepted" : document.error().field + ": " + document.error().message.text();
 }
 
 std::set<std::string> unconnected_codes(const GenesisDocument& document) {
@@ -120,7 +120,7 @@ TEST(UnconnectedFounding, ErrorsNameTheFieldAndTheFix) {
   EXPECT_THAT(founding_error("rules = 4\n[[participants]]\ncode = \"EC\"\nconnected = false"),
               HasSubstr("EC.offer: EC has made this offer, but the template lists it as not connected"));
   const auto wanted = parse_founding_template(kFoundingLines + std::string(kWithList), "t.toml").value();
-  EXPECT_THAT(genesis_from_offers(wanted, {placeholder_offer("IN")}).error().message,
+  EXPECT_THAT(genesis_from_offers(wanted, {placeholder_offer("IN")}).error().message.text(),
               HasSubstr("chair.chair: 'BW' must be a connected participant"));
 }
 
@@ -200,7 +200,7 @@ TEST(Connecting, AnOfferCarriesTheOriginsOfMixedLots) {
 std::vector<std::string> listing_lines(std::vector<std::string> entries, bool all, std::set<std::string> taken) {
   boost::json::object fields{{"action", "participant.add_unconnected"}};
   if (const auto filled = fill_listing({std::move(entries), all, std::move(taken), start_of_2027()}, fields); !filled)
-    return {filled.error().message};
+    return {filled.error().message.text()};
   std::vector<std::string> lines;
   for (const FlatField& field : flatten_fields(all_fields(event_from_json(fields).value())))
     if (field.label.contains(':')) lines.push_back(field.label + " " + field.value);

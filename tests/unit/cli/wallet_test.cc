@@ -172,7 +172,7 @@ TEST_F(SignerChoiceTest, DefaultsToOfficeWithRequiredRole) {
   EXPECT_EQ(test::must(choice_.choose("EC", confirm))->holder, "EC-AUTHORITY");
   const Error error = test::error_of(choice_.choose("ZZ", confirm));
   EXPECT_EQ(error.field, "actor");
-  EXPECT_NE(error.message.find("\"ZZ\""), std::string::npos) << error.message;
+  EXPECT_NE(error.message.text().find("\"ZZ\""), std::string::npos) << error.message.text();
 }
 
 TEST_F(SignerChoiceTest, PrefersOfficeWhoseKeyIsPresent) {

@@ -110,7 +110,7 @@ TEST_F(CorrectedValues, AnOfficeThatCannotOpenTheValueKeepsItButCannotPassItOn) 
   EXPECT_EQ(encrypted(amend_certificate(world_, kNumber, redirect_to("IN"))).error().field, "value_cents");
   v1::CorrectCertificate moved = restatement_of(world_.state().certificate(kNumber));
   moved.mutable_hs_lines()->SwapElements(0, 1);
-  EXPECT_THAT(encrypted(make_event(moved)).error().message, HasSubstr("moves a goods line"));
+  EXPECT_THAT(encrypted(make_event(moved)).error().message.text(), HasSubstr("moves a goods line"));
   correct_as("BW", encrypted(amend_certificate(world_, kNumber, {{"parcels", 3}})).value().event);
   EXPECT_EQ(seen_by(world_, "EC", kNumber).hs_lines(1).value_cents(), 600);
 }

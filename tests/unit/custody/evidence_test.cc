@@ -234,7 +234,7 @@ TEST_F(EvidenceTest, OmitsReexportsBeyondTheLimitAndSaysSo) {
     evidence.set_omits_reexports(false);
     EXPECT_THAT(verdict_on(evidence), HasSubstr("omits re-exports that drew 103.33 ct"));
   }
-  EXPECT_THAT(test::make_evidence(state(), "EC-0000001", 13).error().message, HasSubstr("more than 13 records"));
+  EXPECT_THAT(test::make_evidence(state(), "EC-0000001", 13).error().message.text(), HasSubstr("more than 13 records"));
   v1::CustodyEvidence last = evidence_for("IN-0000004");
   last.set_omits_reexports(true);
   EXPECT_THAT(verdict_on(last), HasSubstr("claims to omit re-exports"));

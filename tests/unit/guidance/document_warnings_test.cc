@@ -21,7 +21,7 @@ class DocumentQuota : public testing::Test {
   }
   std::string refusal(const v1::Event& event) {
     const test::Outcome outcome = world_.submit(test::root("BW"), event);
-    return outcome.refusal ? outcome.refusal->message : "";
+    return outcome.refusal ? outcome.refusal->message.text() : "";
   }
 
   test::World world_ =

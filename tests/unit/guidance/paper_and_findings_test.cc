@@ -169,8 +169,9 @@ TEST_P(PaperAndFindings, ALaterDeliveryContradictsNeitherTheReportNorTheReceipt)
   const auto day = [&] { return fill_placeholders("{day}", describe_state(world_.state().certificate(kNumber))); };
   const std::string first_day = day();
   world_.advance_days(5);
-  EXPECT_THAT(find_on_ledger(world_.state(), ledger::confirm_alone(kNumber, "EC", kWeight / 4), "EC").explain(""),
-              testing::HasSubstr("kimberlite supplement"));
+  EXPECT_THAT(
+      find_on_ledger(world_.state(), ledger::confirm_alone(kNumber, "EC", kWeight / 4), "EC").explain("").text(),
+      testing::HasSubstr("kimberlite supplement"));
   accept(world_, office_key("EC"), with(supplement(kNumber, kWeight / 4), {{"id", "S1"}}));
   EXPECT_THAT(concern_codes(), testing::Contains("short_delivery"));
   accept(world_, office_key("EC"), with(supplement(kNumber, kWeight / 4), {{"id", "S2"}}));

@@ -132,7 +132,7 @@ bool HostileNetwork::require(const Signer& signer, const std::vector<v1::Event>&
   const Outcome outcome = submit(signer, events);
   if (!outcome.accepted())
     checker.report(harm, ledger::concat({event_name(events.front()), " by ", signer.party, " gets ", outcome.verdict(),
-                                         ": ", outcome.refusal->message}));
+                                         ": ", outcome.refusal->message.text()}));
   give_turn();
   return !checker.violation();
 }

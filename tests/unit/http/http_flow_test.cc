@@ -163,7 +163,7 @@ TEST(HttpPrefetch, ReportsALastingFailure) {
       [](ServerSocket& socket, const std::string&) { send_bytes(socket, response_head(0, 503)); });
   HttpGet http(server.address(), kAmpleTimeoutMs);
   for (int number = 0; number < 50; ++number) http.prefetch("/" + std::to_string(number));
-  EXPECT_THAT(test::error_of(http.get("/0")).message, HasSubstr("status 503"));
+  EXPECT_THAT(test::error_of(http.get("/0")).message.text(), HasSubstr("status 503"));
 }
 
 TEST(HttpPrefetch, PostponesResponsesThatExceedItsMemory) {
@@ -211,7 +211,7 @@ TEST(HttpTimeout, ATricklingServerTimesOut) {
     send_bytes(socket, response_head(kHttpProgressBytesMin));
     while (send_bytes(socket, "x")) std::this_thread::sleep_for(kServerStep);
   });
-  EXPECT_THAT(test::error_of(HttpGet(server.address(), 200).get("/checkpoint")).message, HasSubstr("timed out"));
+  EXPECT_THAT(test::error_of(HttpGet(server.address(), 200).get("/checkpoint")).message.text(), HasSubstr("timed out"));
 }
 
 TEST(HttpTimeout, ASilentNodeGetsOnlyTheStatusRequest) {
@@ -220,7 +220,7 @@ TEST(HttpTimeout, ASilentNodeGetsOnlyTheStatusRequest) {
   HttpGet http(server.address(), 200, std::make_shared<const AccessKey>("BW", key, Digest{}));
   http.prefetch("/0");
   http.prefetch("/1");
-  EXPECT_THAT(test::error_of(http.get("/0")).message, HasSubstr("timed out"));
+  EXPECT_THAT(test::error_of(http.get("/0")).message.text(), HasSubstr("timed out"));
   EXPECT_LE(server.connections(), 1);
 }
 
@@ -249,7 +249,7 @@ TEST(HttpPut, GivesUpOnANodeThatFreezes) {
   const auto piece = []() -> Result<std::string> { return "0123456789"; };
   const Error error = test::error_of(http_put({"node", "", server.address()}, 200, {"/file", "", 10, piece}));
   // On a busy machine, the timeout can pass before the server accepts the headers.
-  EXPECT_THAT(error.message, ::testing::AnyOf(HasSubstr("stopped responding"), HasSubstr("after 200 ms")));
+  EXPECT_THAT(error.message.text(), ::testing::AnyOf(HasSubstr("stopped responding"), HasSubstr("after 200 ms")));
 }
 
 TEST(HttpPut, SendsNoBodyToAServerThatRefusesTheHeaders) {

@@ -133,19 +133,19 @@ TEST(HttpGet, SkipsInterimResponses) {
   for (int i = 0; i <= 2 * kHttpInterimResponsesMax; ++i) endless += hint;
   OneShotServer talker("127.0.0.1", endless);
   const Error error = test::error_of(HttpGet("127.0.0.1:" + talker.port(), kHttpTimeoutMs).get("/checkpoint"));
-  EXPECT_THAT(error.message, HasSubstr("interim"));
+  EXPECT_THAT(error.message.text(), HasSubstr("interim"));
 }
 
 TEST(HttpGet, DoesNotFollowRedirects) {
   OneShotServer server("127.0.0.1", "HTTP/1.1 302 Found\r\nLocation: /elsewhere\r\nContent-Length: 0\r\n\r\n");
-  EXPECT_THAT(test::error_of(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/checkpoint")).message,
+  EXPECT_THAT(test::error_of(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/checkpoint")).message.text(),
               HasSubstr("status 302"));
 }
 
 TEST(HttpGet, RejectsOversizedAndAmbiguousResponses) {
   const auto message_for = [](const std::string& response) {
     OneShotServer server("127.0.0.1", response);
-    return test::error_of(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/checkpoint")).message;
+    return test::error_of(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/checkpoint")).message.text();
   };
   EXPECT_THAT(message_for(ok("Content-Encoding: gzip\r\n", gzip(std::string(kHttpBodyBytesMax + 1, '\0')))),
               HasSubstr("larger than the limit"));
@@ -154,7 +154,7 @@ TEST(HttpGet, RejectsOversizedAndAmbiguousResponses) {
   EXPECT_THAT(message_for("HTTP/1.1 200 OK\r\nX-Cut: short\r\n"), HasSubstr("within its headers"));
   OneShotServer server("127.0.0.1", ok("", "body"));
   const auto read = HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).read("/v1/document/x", [](auto) {}, 3);
-  EXPECT_THAT(test::error_of(read).message, HasSubstr("larger than the limit of 3 bytes"));
+  EXPECT_THAT(test::error_of(read).message.text(), HasSubstr("larger than the limit of 3 bytes"));
 }
 
 TEST(HttpGet, ReadsChunkedAndCloseDelimitedBodies) {

@@ -65,7 +65,8 @@ TEST(RulesVersion, UnsupportedVersionRefusesEnvelopes) {
   world.set_time(TimeMs{world.now().value + 1});
   const Outcome outcome = world.submit(root("EC"), register_office("EC", "EC-NEW"));
   EXPECT_EQ(outcome.verdict(), "RULES_TOO_NEW");
-  EXPECT_NE(outcome.refusal->message.find("Install release 9.9.9"), std::string::npos) << outcome.refusal->message;
+  EXPECT_NE(outcome.refusal->message.text().find("Install release 9.9.9"), std::string::npos)
+      << outcome.refusal->message.text();
 }
 
 }  // namespace

@@ -206,7 +206,7 @@ TEST_P(StateTable, EveryStateHasTheExpectedTransitionOrRefusal) {
 
     const auto move = row.moves.find(from);
     if (move != row.moves.end()) {
-      EXPECT_EQ(outcome.verdict(), "accepted") << (outcome.refusal ? outcome.refusal->message : "");
+      EXPECT_EQ(outcome.verdict(), "accepted") << (outcome.refusal ? outcome.refusal->message.text() : "");
       if (rules >= 5 && event.has_certificate_correct())
         accept(world, office_key(before.importer()), sign_correction(latest_correction(world, number)));
       const v1::CertificateRecord after = world.state().certificate(number);

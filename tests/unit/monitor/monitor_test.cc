@@ -191,7 +191,7 @@ TEST_F(Monitor, ErrorResponseIsNeitherForkNorFaultOfDisk) {
   const RoundObservations seen = round_of(watch);
   for (const auto& [name, observation] : seen.sources) {
     EXPECT_EQ(observation.outcome, SourceObservation::Outcome::kSilent);
-    EXPECT_FALSE(observation.problem.contains('\n'));
+    EXPECT_FALSE(observation.problem.text().contains('\n'));
   }
   EXPECT_FALSE(watch.disk_error());
 }

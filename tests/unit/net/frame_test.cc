@@ -36,7 +36,7 @@ TEST(Frame, OneByteAboveTheLimitIsRefused) {
   const Error error = test::error_of(decoder.next(input));
   EXPECT_EQ(error.reason, Reason::MALFORMED);
   EXPECT_EQ(error.field, "frame.length");
-  EXPECT_NE(error.message.find("4194305"), std::string::npos) << error.message;
+  EXPECT_NE(error.message.text().find("4194305"), std::string::npos) << error.message.text();
 }
 
 TEST(Frame, LengthWithTheTopBitSetIsRefused) {

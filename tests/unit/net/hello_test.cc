@@ -34,8 +34,8 @@ TEST(Hello, OtherChainIsRefusedNamingBoth) {
   ASSERT_FALSE(hello.has_value());
   EXPECT_EQ(hello.error().reason, Reason::WRONG_NETWORK);
   EXPECT_EQ(hello.error().field, "hello.chain_id");
-  EXPECT_NE(hello.error().message.find(kOurs.hex()), std::string::npos);
-  EXPECT_NE(hello.error().message.find(kTheirs.hex()), std::string::npos);
+  EXPECT_NE(hello.error().message.text().find(kOurs.hex()), std::string::npos);
+  EXPECT_NE(hello.error().message.text().find(kTheirs.hex()), std::string::npos);
 }
 
 /// Returns a serialised Hello, modified by `alter`.
@@ -51,8 +51,8 @@ TEST(Hello, OtherProtocolIsRefusedNamingBoth) {
   ASSERT_FALSE(hello.has_value());
   EXPECT_EQ(hello.error().reason, Reason::WRONG_NETWORK);
   EXPECT_EQ(hello.error().field, "hello.protocol");
-  EXPECT_NE(hello.error().message.find("the peer uses protocol version 2"), std::string::npos);
-  EXPECT_NE(hello.error().message.find("this node uses version 1"), std::string::npos);
+  EXPECT_NE(hello.error().message.text().find("the peer uses protocol version 2"), std::string::npos);
+  EXPECT_NE(hello.error().message.text().find("this node uses version 1"), std::string::npos);
 }
 
 /// Returns the message with which a Hello that has this software text is refused, or "" if it is accepted.
@@ -60,7 +60,7 @@ std::string release_refusal(const std::string& software) {
   const auto hello = read_hello(encode_hello(kOurs, software, kNow, 0), kOurs, kNow);
   if (hello) return "";
   EXPECT_EQ(hello.error().reason, Reason::RELEASE_TOO_OLD) << software;
-  return hello.error().message;
+  return hello.error().message.text();
 }
 
 TEST(Hello, PreviousAndAllLaterReleasesAreAccepted) {

@@ -202,7 +202,7 @@ TEST_F(PeerNetworkTest, ReportsOfflinePeerOnce) {
   nobody.bind({boost::asio::ip::make_address("127.0.0.1"), 0});  // reserves the port without listening on it
   TestNode connecting(initiator_, only_listener(nobody.local_endpoint().port()));
   ASSERT_TRUE(connecting.wait_disconnects(1));
-  EXPECT_NE(connecting.disconnects()[0].message.find("Connection refused"), std::string::npos);
+  EXPECT_NE(connecting.disconnects()[0].message.text().find("Connection refused"), std::string::npos);
   std::this_thread::sleep_for(std::chrono::milliseconds(8 * kBackoffFirstMs));  // three attempts or more
   EXPECT_EQ(connecting.disconnects().size(), 1U);
   EXPECT_NE(connecting.state(0).last_error.find("Connection refused"), std::string::npos);
@@ -252,7 +252,7 @@ TEST_F(PeerNetworkTest, ANewConnectionReplacesTheOld) {
   ASSERT_TRUE(listening.wait_connects(2));
   EXPECT_TRUE(half_open.wait_closed());
   ASSERT_EQ(listening.disconnects().size(), 1U);
-  EXPECT_NE(listening.disconnects()[0].message.find("replaced"), std::string::npos);
+  EXPECT_NE(listening.disconnects()[0].message.text().find("replaced"), std::string::npos);
   EXPECT_TRUE(listening.state(0).connected);
   listening.send(0, Priority::kVote, "to the new one");
   EXPECT_EQ(fresh->read_frame(), "to the new one");
@@ -411,7 +411,7 @@ TEST_F(PeerNetworkTest, ErrorNamesInvalidOption) {
   EXPECT_EQ(refusal([](NetworkOptions& o) { o.listen = "nonsense"; }).field, "listen");
   EXPECT_EQ(refusal([](NetworkOptions& o) { o.listen = "192.0.2.1:0"; }).field, "listen");  // not a local address
   const Error taken = refusal([&](NetworkOptions& o) { o.listen = "127.0.0.1:" + std::to_string(other.port()); });
-  EXPECT_NE(taken.message.find("in use"), std::string::npos) << taken.message;
+  EXPECT_NE(taken.message.text().find("in use"), std::string::npos) << taken.message.text();
   EXPECT_EQ(refusal([](NetworkOptions& o) { o.peers[1].key = o.peers[0].key; }).field, "peers[1].key");
   EXPECT_EQ(refusal([&](NetworkOptions& o) { o.peers[0].key = listener_.public_key(); }).field, "peers[0].key");
 }

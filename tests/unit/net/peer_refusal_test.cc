@@ -64,7 +64,8 @@ class PeerRefusalTest : public testing::Test {
     EXPECT_TRUE(node_.wait_disconnects(1));
     EXPECT_TRUE(peer->wait_closed());
     EXPECT_EQ(node_.disconnects()[0].reason, Reason::MALFORMED);
-    EXPECT_NE(node_.disconnects()[0].message.find(why), std::string::npos) << node_.disconnects()[0].message;
+    EXPECT_NE(node_.disconnects()[0].message.text().find(why), std::string::npos)
+        << node_.disconnects()[0].message.text();
     EXPECT_EQ(node_.state(0).punishments, 1U);
     EXPECT_NE(node_.state(0).last_error.find("MALFORMED"), std::string::npos);
     EXPECT_TRUE(node_.frames().empty());
@@ -93,8 +94,8 @@ TEST_F(PeerRefusalTest, ServerMustPresentExpectedKey) {
   ASSERT_TRUE(connecting.wait_disconnects(1));
   const Error why = connecting.disconnects()[0];
   EXPECT_EQ(why.reason, Reason::UNKNOWN_KEY);
-  EXPECT_NE(why.message.find(unknown_.public_key().hex()), std::string::npos);
-  EXPECT_NE(why.message.find(greater_.public_key().hex()), std::string::npos);
+  EXPECT_NE(why.message.text().find(unknown_.public_key().hex()), std::string::npos);
+  EXPECT_NE(why.message.text().find(greater_.public_key().hex()), std::string::npos);
   EXPECT_TRUE(connecting.hellos().empty());
   EXPECT_TRUE(impostor.hellos().empty());
 }
@@ -105,7 +106,7 @@ TEST_F(PeerRefusalTest, ClientWithRefusedKeyReportsUnknownKey) {
   TestNode connecting(listener_, {{&greater_, refusing.port()}});
   ASSERT_TRUE(connecting.wait_disconnects(1));
   EXPECT_EQ(connecting.disconnects()[0].reason, Reason::UNKNOWN_KEY) << connecting.disconnects()[0].to_string();
-  EXPECT_EQ(connecting.disconnects()[0].message, "the peer rejected this node's key");
+  EXPECT_EQ(connecting.disconnects()[0].message.text(), "the peer rejected this node's key");
 }
 
 TEST_F(PeerRefusalTest, UnknownKey) {
@@ -246,7 +247,7 @@ TEST_F(PeerRefusalTest, TruncatedFrame) {
   ASSERT_TRUE(node_.wait_frames(1));
   peer.reset();
   ASSERT_TRUE(node_.wait_disconnects(1));
-  EXPECT_NE(node_.disconnects()[0].message.find("in the middle of a frame"), std::string::npos);
+  EXPECT_NE(node_.disconnects()[0].message.text().find("in the middle of a frame"), std::string::npos);
   EXPECT_EQ(node_.frames(), std::vector<std::string>{"whole"});
   EXPECT_EQ(node_.state(0).punishments, 0U);  // a transport failure is not punished
 }
@@ -306,8 +307,8 @@ TEST_F(PeerRefusalTest, WrongChainIsReportedOnBothSides) {
   for (TestNode* node : {&node_, &other_network}) {
     const Error why = node->disconnects()[0];
     EXPECT_EQ(why.reason, Reason::WRONG_NETWORK) << why.to_string();
-    EXPECT_NE(why.message.find(other.hex()), std::string::npos);
-    EXPECT_NE(why.message.find(test_chain_id().hex()), std::string::npos);
+    EXPECT_NE(why.message.text().find(other.hex()), std::string::npos);
+    EXPECT_NE(why.message.text().find(test_chain_id().hex()), std::string::npos);
     EXPECT_NE(node->state(0).last_error.find("WRONG_NETWORK"), std::string::npos);
     EXPECT_TRUE(node->hellos().empty());
     EXPECT_FALSE(node->state(0).connected);

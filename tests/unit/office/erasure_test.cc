@@ -45,7 +45,7 @@ class Erasures : public OfficeFixture {
   std::string purge() {
     Session session = session_of(store_, {});
     const auto done = finish_erasures(session, {folder_.path(), [this](const auto&, TimeMs) { return has_mail_; }});
-    if (!done) EXPECT_EQ(done.error().reason, Reason::STORE_IO) << done.error().message;
+    if (!done) EXPECT_EQ(done.error().reason, Reason::STORE_IO) << done.error().message.text();
     const auto erasures = list_erasures(store_).value();
     return erasures.empty() ? "none" : erasures.front().state;
   }

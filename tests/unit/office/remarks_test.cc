@@ -72,7 +72,8 @@ TEST_F(Remarks, AreOnlyForTheTraderThatTheCertificateNames) {
   EXPECT_EQ(list(kOtherTrader, "remarks"), json::array());
   EXPECT_EQ(list(kOtherTrader, "remarks?number=ZA-0000001"), json::array());
   EXPECT_EQ(outcome(send(kOtherTrader, "comment")), "UNKNOWN_CERTIFICATE number");
-  EXPECT_EQ(send(kOtherTrader, "comment").error().message, send(kOtherTrader, "comment", 99).error().message);
+  EXPECT_EQ(send(kOtherTrader, "comment").error().message.text(),
+            send(kOtherTrader, "comment", 99).error().message.text());
   EXPECT_EQ(outcome(send(kOfficer, "comment")), "NOT_A_PARTICIPANT key");
   EXPECT_EQ(outcome(send(kTrader, "complaint")), "BAD_REQUEST kind");
 }

@@ -38,10 +38,10 @@ TEST_F(OfficeStore, IsPrivateDurableAndVersioned) {
 TEST_F(OfficeStore, TakesNeitherAMissingNorAnEmptyFileForANewOne) {
   const fs::path other = folder_.path() / "other.sqlite";
   for (const StoreKind kind : {StoreKind::kOffice, StoreKind::kNotes}) {
-    EXPECT_EQ(Store::open(other, kind).error().message, "the file is missing");
+    EXPECT_EQ(Store::open(other, kind).error().message.text(), "the file is missing");
     EXPECT_FALSE(fs::exists(other));
     std::ofstream(other).close();
-    EXPECT_EQ(Store::open(other, kind).error().message, "the file is empty");
+    EXPECT_EQ(Store::open(other, kind).error().message.text(), "the file is empty");
     EXPECT_TRUE(Store::create(other, kind));
     EXPECT_TRUE(Store::open(other, kind));
     fs::remove(other);
@@ -124,7 +124,7 @@ TEST_F(OfficeStore, ReportsAndKeepsADamagedFile) {
   }
   const Error shown = error_for_user(Store::open(copy).error());
   EXPECT_EQ(shown.reason, Reason::UNAVAILABLE);
-  EXPECT_THAT(shown.message, HasSubstr("Ask its operator to run `kimberlited doctor`."));
+  EXPECT_THAT(shown.message.text(), HasSubstr("Ask its operator to run `kimberlited doctor`."));
 }
 
 TEST_F(OfficeStore, LeavesTheNotesAndDraftsOfEarlierReleasesUnchanged) {

@@ -48,7 +48,9 @@ TEST(BinaryFile, RestoresTransactionAndRecoveryFiles) {
 
 TEST(BinaryFile, NamesDamageThatCannotBeUndone) {
   const std::string bytes = sign_envelope(test::sample_envelope(), test::key_named("BW"));
-  const auto cause = [](const std::string& copy) { return test::error_of(restore_binary_file(copy, "file")).message; };
+  const auto cause = [](const std::string& copy) {
+    return test::error_of(restore_binary_file(copy, "file")).message.text();
+  };
   EXPECT_THAT(cause("\xFF\xFE" + bytes), HasSubstr("UTF-16"));
   EXPECT_THAT(cause(test::with_line_ends(bytes, " \r\n").substr(1)), HasSubstr("line ends were converted"));
   EXPECT_EQ(restore_binary_file(bytes.substr(0, 50), "file").value_or("failed"), bytes.substr(0, 50));
@@ -57,7 +59,7 @@ TEST(BinaryFile, NamesDamageThatCannotBeUndone) {
 TEST(BinaryFile, ANodeRejectsAChangedEnvelopeAndNamesTheCause) {
   const std::string bytes = sign_envelope(test::sample_envelope(), test::key_named("BW"));
   const auto cause = [](const std::string& copy) {
-    return test::error_of(open_envelope(copy, test::sample_chain_id())).message;
+    return test::error_of(open_envelope(copy, test::sample_chain_id())).message.text();
   };
   EXPECT_THAT(cause(test::with_line_ends(bytes, "\r\n")), HasSubstr("line ends were converted"));
   EXPECT_THAT(cause(test::with_line_ends(bytes, "\r")), HasSubstr("line ends were converted"));
@@ -84,11 +86,12 @@ TEST(GenesisCopy, AChangedCopyHasTheSameChainIdOrIsExplained) {
     const GenesisDocument copy = parse_genesis_file(bytes).value();
     EXPECT_EQ(copy.chain_id == usual.chain_id, name.starts_with("UTF-")) << name;
     if (copy.chain_id == usual.chain_id) continue;
-    for (const std::string& text : {genesis_layout_warning(copy), explain_layout_mismatch(copy, usual.chain_id.hex())})
+    for (const std::string& text :
+         {genesis_layout_warning(copy), explain_layout_mismatch(copy, usual.chain_id.hex()).text()})
       EXPECT_THAT(text, testing::AllOf(HasSubstr("line ends"), HasSubstr(copy.chain_id.hex()),
                                        HasSubstr(usual.chain_id.hex())));
   }
-  EXPECT_EQ(explain_layout_mismatch(usual, sha256("another network").hex()), "");
+  EXPECT_EQ(explain_layout_mismatch(usual, sha256("another network").hex()).text(), "");
 }
 
 }  // namespace

@@ -132,8 +132,8 @@ TEST(Checkpoint, ErrorListsMissingSigners) {
   const auto verified = verify_checkpoint(test::sample_checkpoint_note(sample_checkpoint(), {2}), kOrigin, four(), 2);
   ASSERT_FALSE(verified.has_value());
   EXPECT_EQ(verified.error().reason, Reason::NOT_ENOUGH_SIGNATURES);
-  EXPECT_THAT(verified.error().message, HasSubstr("1 of the 2 required signatures"));
-  EXPECT_THAT(verified.error().message, HasSubstr("AE, EC, IN"));
+  EXPECT_THAT(verified.error().message.text(), HasSubstr("1 of the 2 required signatures"));
+  EXPECT_THAT(verified.error().message.text(), HasSubstr("AE, EC, IN"));
 }
 
 TEST(Checkpoint, OneSignatureRepeatedCountsOnce) {
@@ -155,8 +155,8 @@ TEST(Checkpoint, WrongOriginErrorShowsBothOrigins) {
   ASSERT_FALSE(verified.has_value());
   EXPECT_EQ(verified.error().reason, Reason::PROOF_INVALID);
   EXPECT_EQ(verified.error().field, "origin");
-  EXPECT_THAT(verified.error().message, HasSubstr(std::string(kOrigin)));
-  EXPECT_THAT(verified.error().message, HasSubstr("other"));
+  EXPECT_THAT(verified.error().message.text(), HasSubstr(std::string(kOrigin)));
+  EXPECT_THAT(verified.error().message.text(), HasSubstr("other"));
 }
 
 TEST(Checkpoint, EveryFlippedBitIsRefusedWhenAllSignaturesAreNeeded) {

@@ -59,7 +59,7 @@ TEST(Decimal, EverythingElseIsRefusedWithBadAmount) {
     const Result<std::int64_t> parsed = parse_hundredths(text);
     ASSERT_FALSE(parsed.has_value()) << text;
     EXPECT_EQ(parsed.error().reason, Reason::BAD_AMOUNT) << text;
-    EXPECT_FALSE(parsed.error().message.empty());
+    EXPECT_FALSE(parsed.error().message.text().empty());
   }
   EXPECT_FALSE(parse_hundredths(std::string_view("1\0", 2)).has_value());
 }
@@ -67,7 +67,7 @@ TEST(Decimal, EverythingElseIsRefusedWithBadAmount) {
 TEST(Decimal, ErrorTruncatesLongInput) {
   const Result<std::int64_t> parsed = parse_hundredths(std::string(100'000, '9'));
   ASSERT_FALSE(parsed.has_value());
-  EXPECT_LT(parsed.error().message.size(), 200U);
+  EXPECT_LT(parsed.error().message.text().size(), 200U);
 }
 
 TEST(Decimal, Formats) {

@@ -143,7 +143,7 @@ TEST(Ed25519, SelfCheckRejectsALibraryWithOtherVerdicts) {
   });
   ASSERT_FALSE(lenient);
   EXPECT_EQ(lenient.error().reason, Reason::BAD_CONFIGURATION);
-  EXPECT_NE(lenient.error().message.find("only the cofactor"), std::string::npos) << lenient.error().to_string();
+  EXPECT_NE(lenient.error().message.text().find("only the cofactor"), std::string::npos) << lenient.error().to_string();
   EXPECT_FALSE(check_signature_library([](const PublicKey&, std::string_view, const Signature&) { return false; }));
 }
 

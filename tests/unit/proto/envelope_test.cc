@@ -29,7 +29,7 @@ void expect_refused(const std::string& bytes, Reason reason, const std::string& 
   const Error error = test::error_of(open_envelope(bytes, test::sample_chain_id()));
   EXPECT_EQ(error.reason, reason) << error.to_string();
   EXPECT_EQ(error.field, field) << error.to_string();
-  EXPECT_FALSE(error.message.empty());
+  EXPECT_FALSE(error.message.text().empty());
 }
 
 TEST(Envelope, SignedEnvelopeRoundTrips) {
@@ -121,8 +121,8 @@ TEST(Envelope, RejectsOtherNetwork) {
   const std::string bytes = sign_envelope(test::sample_envelope(), test::sample_key(1));
   const Error error = test::error_of(open_envelope(bytes, sha256("another network")));
   EXPECT_EQ(error.reason, Reason::WRONG_NETWORK);
-  EXPECT_NE(error.message.find(test::sample_chain_id().hex()), std::string::npos);
-  EXPECT_NE(error.message.find(sha256("another network").hex()), std::string::npos);
+  EXPECT_NE(error.message.text().find(test::sample_chain_id().hex()), std::string::npos);
+  EXPECT_NE(error.message.text().find(sha256("another network").hex()), std::string::npos);
 }
 
 TEST(Envelope, RejectsUnknownFieldsAtEveryLevel) {

@@ -93,7 +93,7 @@ TEST(EventJson, ErrorsNameTheInvalidField) {
     const Error error = error_of(text);
     EXPECT_EQ(reason_name(error.reason), reason_name(reason)) << text;
     EXPECT_EQ(error.field, field) << text;
-    EXPECT_FALSE(error.message.empty()) << text;
+    EXPECT_FALSE(error.message.text().empty()) << text;
   }
 }
 
@@ -101,12 +101,13 @@ TEST(EventJson, UnknownFieldErrorListsValidFields) {
   const Error error = error_of(R"({"action":"key.revoke","key":"aa"})");
   EXPECT_EQ(error.reason, Reason::UNKNOWN_FIELD);
   EXPECT_EQ(error.field, "key");
-  EXPECT_NE(error.message.find("The available fields are: public_key"), std::string::npos) << error.message;
+  EXPECT_NE(error.message.text().find("The available fields are: public_key"), std::string::npos)
+      << error.message.text();
 }
 
 TEST(EventJson, UnknownEnumValueErrorListsValidValues) {
   const Error error = error_of(R"({"action":"cert.issue","basis":"gift"})");
-  EXPECT_EQ(error.message, "\"gift\" is not one of: production, reexport");
+  EXPECT_EQ(error.message.text(), "\"gift\" is not one of: production, reexport");
 }
 
 TEST(MessageJson, FormatsRecords) {

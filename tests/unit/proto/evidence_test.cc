@@ -28,7 +28,7 @@ template <typename Signed>
 std::string fault(const Signed& first, const Signed& second) {
   const auto pair = test::evidence_pair("BW", test::sample_key(1).public_key(), first, second);
   const auto held = check_evidence_signatures(pair, test::sample_chain_id(), kEvidenceOrigin);
-  return held ? "" : held.error().field + ": " + held.error().message;
+  return held ? "" : held.error().field + ": " + held.error().message.text();
 }
 
 TEST(Evidence, AcceptsConflictingVotesOfOneKey) {

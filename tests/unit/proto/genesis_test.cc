@@ -22,7 +22,7 @@ std::string faults_after(const std::function<void(v1::Genesis&)>& corrupt) {
   if (document) return "";
   EXPECT_EQ(document.error().reason, Reason::BAD_CONFIGURATION);
   EXPECT_FALSE(document.error().field.empty());
-  return document.error().message;
+  return document.error().message.text();
 }
 
 void add_prefix(v1::Genesis& genesis, const std::string& prefix, const std::string& holder, std::int64_t from,
@@ -98,7 +98,8 @@ TEST(Genesis, RejectsMalformedJson) {
 }
 
 TEST(Genesis, UnknownFieldIsNamed) {
-  EXPECT_THAT(parse_genesis(R"({"format": 1, "unknown_setting": true})").error().message, HasSubstr("unknown_setting"));
+  EXPECT_THAT(parse_genesis(R"({"format": 1, "unknown_setting": true})").error().message.text(),
+              HasSubstr("unknown_setting"));
 }
 
 TEST(Genesis, ReportsAllErrorsAtOnce) {

@@ -44,7 +44,7 @@ TEST(HostPort, ErrorNamesTheFieldAndTheFormat) {
     ASSERT_FALSE(parsed.has_value()) << text;
     EXPECT_EQ(parsed.error().reason, Reason::BAD_CONFIGURATION);
     EXPECT_EQ(parsed.error().field, "peers[3].address");
-    EXPECT_THAT(parsed.error().message, ::testing::HasSubstr("Write the address as HOST:PORT, such as")) << text;
+    EXPECT_THAT(parsed.error().message.text(), ::testing::HasSubstr("Write the address as HOST:PORT, such as")) << text;
   }
 }
 

@@ -23,7 +23,7 @@ TEST(JsonObject, RejectsDuplicateKeys) {
     ASSERT_FALSE(object) << text;
     EXPECT_EQ(object.error().reason, Reason::BAD_REQUEST);
     EXPECT_EQ(object.error().field, "EVENT");
-    EXPECT_EQ(object.error().message, "the JSON key \"number\" appears twice") << text;
+    EXPECT_EQ(object.error().message.text(), "the JSON key \"number\" appears twice") << text;
   }
 }
 

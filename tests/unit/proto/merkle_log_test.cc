@@ -211,8 +211,8 @@ TEST(MerkleLog, ErrorsShowBothRoots) {
   const Digest root = test::naive_root(leaves, 0, 2);
   const Error error =
       test::error_of(verify_inclusion(leaf_hash(leaves[0]), LogIndex{0}, LogSize{2}, {leaf_hash(leaves[1])}, Digest{}));
-  EXPECT_NE(error.message.find(root.hex()), std::string::npos);
-  EXPECT_NE(error.message.find(Digest{}.hex()), std::string::npos);
+  EXPECT_NE(error.message.text().find(root.hex()), std::string::npos);
+  EXPECT_NE(error.message.text().find(Digest{}.hex()), std::string::npos);
 }
 
 TEST(MerkleLog, TwoRootsForOneSizeAreInconsistent) {

@@ -6,7 +6,6 @@
 #include <string>
 
 #include "proto/base/assert.h"
-#include "proto/base/error.h"
 
 namespace kimberlite {
 namespace {
@@ -37,23 +36,6 @@ TEST(Reason, UnknownNames) {
 
 TEST(ReasonDeathTest, InvalidReasonAborts) {
   EXPECT_DEATH((void)reason_name(static_cast<Reason>(kReasonCount)), "proto/base/reason.h");
-}
-
-TEST(Error, AppendsRemedyToMessageWithoutFinalFullStop) {
-  EXPECT_EQ((Error{Reason::MISSING_FIELD, "nonce", "not set"}.to_string()),
-            "MISSING_FIELD nonce: not set. Provide the missing value.");
-  EXPECT_EQ((Error{Reason::MISSING_FIELD, "", "not set"}.to_string()),
-            "MISSING_FIELD: not set. Provide the missing value.");
-  EXPECT_EQ((Error{Reason::MISSING_FIELD, "nonce", "not set. See a.toml"}.to_string()),
-            "MISSING_FIELD nonce: not set. See a.toml. Provide the missing value.");
-}
-
-// A message that ends with a full stop or a question mark contains its own fix.
-TEST(Error, OmitsRemedyAfterFinalFullStopOrQuestionMark) {
-  EXPECT_EQ((Error{Reason::MISSING_FIELD, "nonce", "not set. Add --nonce."}.to_string()),
-            "MISSING_FIELD nonce: not set. Add --nonce.");
-  EXPECT_EQ((Error{Reason::MISSING_FIELD, "", "not set. Did you mean --nonce?"}.to_string()),
-            "MISSING_FIELD: not set. Did you mean --nonce?");
 }
 
 TEST(AssertDeathTest, PrintsLocationConditionAndExpectation) {

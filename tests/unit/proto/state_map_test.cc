@@ -182,8 +182,8 @@ TEST(StateMap, ErrorsShowBothRoots) {
   const StateValues values = numbered_values(2);
   const auto& [key, value] = *values.begin();
   const Error error = test::error_of(verify_state_map(Digest{}, key, value, test::naive_map_proof(values, key)));
-  EXPECT_NE(error.message.find(test::naive_map_root(values).hex()), std::string::npos);
-  EXPECT_NE(error.message.find(Digest{}.hex()), std::string::npos);
+  EXPECT_NE(error.message.text().find(test::naive_map_root(values).hex()), std::string::npos);
+  EXPECT_NE(error.message.text().find(Digest{}.hex()), std::string::npos);
 }
 
 }  // namespace

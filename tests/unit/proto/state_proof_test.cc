@@ -86,12 +86,12 @@ TEST(StateProof, ProvesRelatedRecordsAgainstTheSameRoot) {
   proof.mutable_related(0)->clear_value();
   EXPECT_EQ(refusal(proof).field, "related.certificate/BW-2620") << "a false absence";
   proof.mutable_related(0)->clear_map();
-  EXPECT_THAT(refusal(proof).message, testing::HasSubstr("has no proof"));
+  EXPECT_THAT(refusal(proof).message.text(), testing::HasSubstr("has no proof"));
   test::StateValues later = state;
   later["incident/BW-2601"] = "a report";
-  EXPECT_THAT(refusal(with_related(later, {"certificate/BW-2620"})).message, testing::HasSubstr("was altered"));
+  EXPECT_THAT(refusal(with_related(later, {"certificate/BW-2620"})).message.text(), testing::HasSubstr("was altered"));
   for (const auto& keys : std::vector<std::vector<std::string>>{{"b", "a"}, {"a", "a"}, {proof.key()}})
-    EXPECT_THAT(refusal(with_related(state, keys)).message, testing::HasSubstr("repeated or out of order"));
+    EXPECT_THAT(refusal(with_related(state, keys)).message.text(), testing::HasSubstr("repeated or out of order"));
   while (std::cmp_less_equal(proof.related_size(), kRelatedRecordsMax)) proof.add_related();
   EXPECT_EQ(refusal(proof).reason, Reason::FIELD_OUT_OF_RANGE);
 }
@@ -181,7 +181,7 @@ TEST(StateProof, ErrorNamesTheFailedStep) {
     const Error error = refusal(proof);
     EXPECT_EQ(error.reason, each.reason) << error.to_string();
     EXPECT_EQ(error.field, each.link) << error.to_string();
-    EXPECT_THAT(error.message, HasSubstr("Likely cause"));
+    EXPECT_THAT(error.message.text(), HasSubstr("Likely cause"));
   }
 }
 
@@ -189,7 +189,7 @@ TEST(StateProof, ErrorShowsTheExpectedRoot) {
   v1::StateProof proof = make_proof();
   proof.set_value("record 2");
   const Error error = refusal(proof);
-  EXPECT_THAT(error.message, HasSubstr(sample_header().state_root.hex()));
+  EXPECT_THAT(error.message.text(), HasSubstr(sample_header().state_root.hex()));
 }
 
 TEST(StateProof, DigestsOfWrongLength) {
@@ -211,8 +211,8 @@ TEST(StateProof, TooFewSignatures) {
   const Error error = refusal(make_proof(sample));
   EXPECT_EQ(error.reason, Reason::NOT_ENOUGH_SIGNATURES);
   EXPECT_EQ(error.field, "checkpoint");
-  EXPECT_THAT(error.message, HasSubstr("1 of the 2 required signatures"));
-  EXPECT_THAT(error.message, HasSubstr("AE, BW, IN"));
+  EXPECT_THAT(error.message.text(), HasSubstr("1 of the 2 required signatures"));
+  EXPECT_THAT(error.message.text(), HasSubstr("AE, BW, IN"));
 }
 
 TEST(StateProof, RejectsUnknownAndDuplicateSignatures) {
@@ -228,8 +228,8 @@ TEST(StateProof, OtherNetworkShowsBothChainIds) {
   sample.header.chain_id = sha256("another network");
   const Error error = refusal(make_proof(sample));
   EXPECT_EQ(error.reason, Reason::WRONG_NETWORK);
-  EXPECT_THAT(error.message, HasSubstr(genesis().chain_id.hex()));
-  EXPECT_THAT(error.message, HasSubstr(sha256("another network").hex()));
+  EXPECT_THAT(error.message.text(), HasSubstr(genesis().chain_id.hex()));
+  EXPECT_THAT(error.message.text(), HasSubstr(sha256("another network").hex()));
   sample = {};
   sample.origin = "kimberlite.example/other";
   EXPECT_EQ(refusal(make_proof(sample)).field, "checkpoint.origin");
@@ -243,8 +243,8 @@ TEST(StateProof, RejectsRecordWithWrongValidatorsOrIndex) {
   sample.header.count = 1;
   const Error error = refusal(make_proof(sample));
   EXPECT_EQ(error.field, "record");
-  EXPECT_THAT(error.message, HasSubstr("the block record gives its log index as 5"));
-  EXPECT_THAT(error.message, HasSubstr("the proof gives 6"));
+  EXPECT_THAT(error.message.text(), HasSubstr("the block record gives its log index as 5"));
+  EXPECT_THAT(error.message.text(), HasSubstr("the proof gives 6"));
 }
 
 TEST(StateProof, RejectsLeafThatIsNotABlockRecord) {

@@ -17,7 +17,7 @@ std::pair<std::string, std::string> refusal(const std::string& bytes, const Stri
   const Result<void> parsed = parse_strict(bytes, message, limits);
   EXPECT_FALSE(parsed.has_value());
   if (parsed) return {};
-  EXPECT_FALSE(parsed.error().message.empty());
+  EXPECT_FALSE(parsed.error().message.text().empty());
   return {std::string(reason_name(parsed.error().reason)), parsed.error().field};
 }
 

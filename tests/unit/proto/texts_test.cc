@@ -46,7 +46,7 @@ json::value goods_meaning(const std::string& text) {
 template <typename Value, typename Format>
 json::value meaning(const Result<Value>& read, Format format) {
   if (read) return json::value(format(*read));
-  EXPECT_THAT(read.error().message, ::testing::ContainsRegex("\\. (Write|Round|Format) "));
+  EXPECT_THAT(read.error().message.text(), ::testing::ContainsRegex("\\. (Write|Round|Format) "));
   return nullptr;
 }
 

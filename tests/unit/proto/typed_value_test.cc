@@ -19,7 +19,7 @@ namespace {
 TEST(TypedValue, ErrorNamesTheProblemAndTheFix) {
   const auto expect_error = [](const auto& read, std::string_view why) {
     ASSERT_FALSE(read);
-    EXPECT_THAT(read.error().message, ::testing::HasSubstr(why));
+    EXPECT_THAT(read.error().message.text(), ::testing::HasSubstr(why));
   };
   expect_error(parse_typed_amount("1,234"),
                "'1,234' could mean 1234 or 1.234. Write the first as 1234.00. Round the second to two");

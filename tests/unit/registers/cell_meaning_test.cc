@@ -53,9 +53,9 @@ TEST(Amounts, FurtherDecimalsAreAskedAboutOncePerColumn) {
 TEST(Amounts, AValueThatWasNotSavedNamesTheFix) {
   Office office;
   office.read(workbook_of("Certificate,Carats\nBW-0000001,=B3+60"));
-  EXPECT_THAT(office.file().lines.at(0).fault->message, HasSubstr("save it again"));
+  EXPECT_THAT(office.file().lines.at(0).fault->message.text(), HasSubstr("save it again"));
   office.read("Certificate,Carats\nBW-0000001,1.23457E+05\n");
-  EXPECT_THAT(office.file().lines.at(0).fault->message, HasSubstr("scientific notation"));
+  EXPECT_THAT(office.file().lines.at(0).fault->message.text(), HasSubstr("scientific notation"));
 }
 
 TEST(Amounts, HeadingsNameTheirUnit) {
@@ -191,7 +191,7 @@ TEST(Limits, TooManyRowsAreRefusedBeforeTheyAreParsed) {
     objects += "{}\n";
   }
   EXPECT_THAT(Office().read(rows), HasSubstr("more than 1000000 rows"));
-  EXPECT_THAT(read_import(objects, {.format = ImportFormat::kNdjson}).error().message,
+  EXPECT_THAT(read_import(objects, {.format = ImportFormat::kNdjson}).error().message.text(),
               HasSubstr("more than 1000000 rows"));
 }
 

@@ -54,7 +54,8 @@ TEST_F(CompanyCellsTest, AnAmbiguousNameIsAQuestionWithTheCandidates) {
 TEST_F(CompanyCellsTest, AnUnknownNameIsNotTakenForAPseudonym) {
   EXPECT_EQ(trader("exporter_trader", "Echantillon Gems"), "unknown_company");
   EXPECT_EQ(trader("exporter_trader", "FICTIVE"), "unknown_company");
-  EXPECT_THAT(office_.file().lines.at(0).fault->message, testing::HasSubstr("'FICTIVE' is not the name of a company"));
+  EXPECT_THAT(office_.file().lines.at(0).fault->message.text(),
+              testing::HasSubstr("'FICTIVE' is not the name of a company"));
   office_.answer("values", "FICTIVE", "FICTIVE");
   EXPECT_EQ(trader("exporter_trader", "FICTIVE"), "unknown_company");
   office_.answer("values", "FICTIVE", "BW-TRADER-09");

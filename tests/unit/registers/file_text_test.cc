@@ -17,7 +17,7 @@ using ::testing::HasSubstr;
 
 std::string kind_of(std::string_view bytes, std::string_view name = {}) {
   const auto fault = unsupported_file_error(bytes, name);
-  return fault ? fault->message : "a table";
+  return fault ? fault->message.text() : "a table";
 }
 
 /// Returns the start of an OLE compound file with this stream name in UTF-16.
@@ -57,7 +57,7 @@ TEST(FileKind, AcceptsSupportedFiles) {
 TEST(FileText, NormalizesLoneCarriageReturns) {
   EXPECT_EQ(text_of_file("a,b\r\"c\nd\",e\r", ""), "a,b\n\"c\nd\",e\n");
   EXPECT_EQ(text_of_file("a\r\nb\rc\n", ""), "a\r\nb\nc\n");
-  EXPECT_THAT(text_of_file("\tOffice PC", "", "~$register.xlsx").error().message, HasSubstr("lock file"));
+  EXPECT_THAT(text_of_file("\tOffice PC", "", "~$register.xlsx").error().message.text(), HasSubstr("lock file"));
 }
 
 }  // namespace

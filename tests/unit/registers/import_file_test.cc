@@ -123,20 +123,20 @@ TEST(ImportFile, ReportsBadNdjsonLines) {
 }
 
 TEST(ImportFile, RejectsDuplicateColumnsAndKeys) {
-  EXPECT_EQ(error_of(read_import("event,number,event\ncert.ship,BW-0000001,cert.void\n", {})).message,
+  EXPECT_EQ(error_of(read_import("event,number,event\ncert.ship,BW-0000001,cert.void\n", {})).message.text(),
             "the column \"action\" appears twice. Remove or rename one of the two columns.");
   EXPECT_TRUE(read_import("event,number,,\ncert.ship,BW-0000001,,\n", {})) << "columns without a name";
   const auto ndjson =
       must(read_import("{\"action\":\"cert.ship\",\"number\":\"BW-0000001\",\"number\":\"BW-0000002\"}\n",
                        {.format = ImportFormat::kNdjson}));
   ASSERT_TRUE(ndjson->lines.front().fault);
-  EXPECT_EQ(ndjson->lines.front().fault->message, "the JSON key \"number\" appears twice");
+  EXPECT_EQ(ndjson->lines.front().fault->message.text(), "the JSON key \"number\" appears twice");
 }
 
 TEST(ImportFile, ReportsOneErrorForAFileThatIsNotNdjson) {
   const auto error_text = [](std::string_view text) {
     const auto file = read_import(text, {.format = ImportFormat::kNdjson});
-    return file ? std::string("read") : file.error().message;
+    return file ? std::string("read") : file.error().message.text();
   };
   EXPECT_THAT(error_text("event,actor\ncert.ship,BW\n"), ::testing::HasSubstr("--format csv"));
   EXPECT_THAT(error_text("[\n{\"action\":1\n}]\n"), ::testing::HasSubstr("each event on its own line"));

@@ -22,7 +22,7 @@ constexpr std::uint32_t kWithoutRecordings = 3;
 
 /// Returns the event's fields as JSON, or the field and message of the error.
 std::string fields_or_fault(const ImportLine& line) {
-  if (line.fault) return line.fault->field + ": " + line.fault->message;
+  if (line.fault) return line.fault->field + ": " + line.fault->message.text();
   boost::json::object fields = event_to_json(*line.event);
   fields.erase("action");
   return boost::json::serialize(fields);

@@ -278,7 +278,7 @@ TEST(RegisterMap, RoundTrips) {
 TEST(RegisterMap, ReportsErrors) {
   const auto error_text = [](const std::string& toml) {
     const auto map = parse_register_map(toml, "c.toml");
-    return map ? std::string("read") : map.error().field + " " + map.error().message;
+    return map ? std::string("read") : map.error().field + " " + map.error().message.text();
   };
   EXPECT_THAT(error_text("event = "), HasSubstr("c.toml:1"));
   EXPECT_THAT(error_text("event = \"x\"\n[columns]\n[default]\n"), HasSubstr("event must be one of"));

@@ -56,7 +56,7 @@ TEST(Spreadsheet, ReportsOrConvertsOtherEncodings) {
   const std::string row = "event,actor,number,cause\ncert.void,BW,BW-0000099,papier ab\xEEm\xE9\n";
   const auto file = read_import(row, {});
   ASSERT_TRUE(file && file->lines[0].fault);
-  EXPECT_THAT(file->lines[0].fault->message, ::testing::HasSubstr("--encoding windows-1252"));
+  EXPECT_THAT(file->lines[0].fault->message.text(), ::testing::HasSubstr("--encoding windows-1252"));
   const auto converted = read_import(row, {.source = {.encoding = "windows-1252"}});
   ASSERT_TRUE(converted && converted->lines[0].event);
   EXPECT_EQ(converted->lines[0].event->certificate_void().cause(), "papier ab\u00EEm\u00E9");
@@ -90,7 +90,7 @@ TEST(Spreadsheet, ReportsIgnoredColumnsAndRows) {
               ::testing::ElementsAre(::testing::Pair("Remarks", ""), ::testing::Pair("column D", ""),
                                      ::testing::Pair("Office", "")));
   const Error error = error_of(read_import("event,number,casue\ncert.void,BW-0000001,late\n", {}));
-  EXPECT_THAT(error.message, ::testing::HasSubstr("Did you mean \"cause\"?"));
+  EXPECT_THAT(error.message.text(), ::testing::HasSubstr("Did you mean \"cause\"?"));
   EXPECT_EQ(error_of(read_import("cert.arrive,BW-0000001,EC\nevent,number,actor\n", {})).field, "line 1");
 }
 

@@ -104,7 +104,7 @@ std::string shown_grids(const std::vector<Grid>& grids) {
 
 std::string read(const std::string& workbook) {
   const auto grids = read_workbook(workbook);
-  return grids ? shown_grids(*grids) : grids.error().message;
+  return grids ? shown_grids(*grids) : grids.error().message.text();
 }
 
 std::string read(const Xlsx& workbook) {

@@ -30,7 +30,7 @@ TEST(WorkbookRowCount, CountsTheXlsxRowsOfAllSheetsThatHaveAValue) {
   parts.emplace_back("one");
   const auto refused = check_xlsx_row_count(*archive, parts, is_blank_string);
   ASSERT_FALSE(refused);
-  EXPECT_TRUE(refused.error().message.contains("The limit is 1000000 rows"));
+  EXPECT_TRUE(refused.error().message.text().contains("The limit is 1000000 rows"));
 }
 
 TEST(WorkbookRowCount, RepeatedOdsRowsCountUnlessTheyAreEmpty) {

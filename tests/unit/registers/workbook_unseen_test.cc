@@ -12,7 +12,7 @@ namespace {
 /// Lists the hidden lines of the first sheet, and its columns of other dollars.
 std::string unseen_in(const std::string& workbook) {
   const auto grids = read_workbook(workbook);
-  if (!grids) return grids.error().message;
+  if (!grids) return grids.error().message.text();
   std::string text;
   for (const Row& row : grids->front().rows)
     if (row.hidden) text += std::to_string(row.line) + " ";

@@ -20,7 +20,7 @@ std::string written_column(CellType type, const std::vector<std::string>& cells,
   TypedRows rows;
   for (const std::string& cell : cells) rows.push_back({"a", cell});
   const auto bytes = write_typed_sheet("S", {{"A"}, {"B", type}}, [&] { return std::exchange(rows, {}); }, folder);
-  return bytes ? read(*bytes) : bytes.error().message;
+  return bytes ? read(*bytes) : bytes.error().message.text();
 }
 
 TEST(TypedSheet, StoresAmountsAndDatesAsNumbers) {

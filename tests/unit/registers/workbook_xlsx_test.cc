@@ -224,8 +224,8 @@ TEST(Workbook, CommentsShareTheBudget) {
   GridBudget budget{.text_bytes = 5, .comments = 2};
   GridBuilder builder("", budget);
   EXPECT_TRUE(builder.comment(1, "abcd"));
-  EXPECT_THAT(builder.comment(2, "ab").error().message, HasSubstr("too much text"));
-  EXPECT_THAT(builder.comment(3, "a").error().message, HasSubstr("1000000 comments"));
+  EXPECT_THAT(builder.comment(2, "ab").error().message.text(), HasSubstr("too much text"));
+  EXPECT_THAT(builder.comment(3, "a").error().message.text(), HasSubstr("1000000 comments"));
 }
 
 TEST(Workbook, IdentifiesOtherArchives) {

@@ -96,7 +96,7 @@ bool Offices::send(const test::Signer& signer, const v1::Event& event) {
   const test::Outcome outcome = recording_world().submit(signer, event);
   absl::StrAppend(&log_, world_.today(), " ", signer.party, " ", std::string(event_name(event)), " ",
                   std::string(event_certificate_number(event)), " ", outcome.verdict(), " ",
-                  outcome.accepted() ? "" : outcome.refusal->message, "\n");
+                  outcome.accepted() ? "" : outcome.refusal->message.text(), "\n");
   return outcome.accepted();
 }
 

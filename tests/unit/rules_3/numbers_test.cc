@@ -38,9 +38,10 @@ TEST(CertificateNumbers, EightDigitsAreTypingErrorBeforeVersion3) {
   const Outcome outcome = world.submit(office_key("BW"), std::vector{numbered(world, "BW-00000001")});
   ASSERT_TRUE(outcome.refusal);
   EXPECT_EQ(outcome.refusal->reason, Reason::MALFORMED_NUMBER);
-  EXPECT_NE(outcome.refusal->message.find("did you mean BW-0000001?"), std::string::npos) << outcome.refusal->message;
-  EXPECT_TRUE(outcome.refusal->message.contains("do not shorten it. Such numbers require rules version 3."))
-      << outcome.refusal->message;
+  EXPECT_NE(outcome.refusal->message.text().find("Did you mean BW-0000001?"), std::string::npos)
+      << outcome.refusal->message.text();
+  EXPECT_TRUE(outcome.refusal->message.text().contains("do not shorten it. Such numbers require rules version 3."))
+      << outcome.refusal->message.text();
 }
 
 TEST(CertificateNumbers, EightDigitsDoNotHideThatAnEventNeedsVersion4) {

@@ -88,7 +88,7 @@ TEST(RecordedCertificates, FollowTheUsualPathAndCanBeReexported) {
   EXPECT_EQ(recorded.vouched_by(), v1::VOUCHER_IMPORTER_ONLY);
   EXPECT_EQ(recorded.history(0).on_behalf_of(), "AO");
   const Outcome by_number = world.submit(office_key("IN"), confirm(kPrinted, "IN"));
-  EXPECT_TRUE(by_number.refusal->message.contains(kAtIndia));
+  EXPECT_TRUE(by_number.refusal->message.text().contains(kAtIndia));
   expect_refused(world, office_key("AE"), confirm_alone(kAtIndia, "AE"), Reason::NOT_IMPORTING_AUTHORITY);
   accept(world, trader("IN"), acknowledge(kAtIndia));
   accept(world, office_key("IN"), confirm(kAtIndia, "IN"));

@@ -38,7 +38,7 @@ class NodeChanges : public testing::TestWithParam<int> {
     const std::string name = "node" + std::to_string(++keys_);
     const Signer key = fresh_key(participant, name);
     const Outcome outcome = world.submit(root(participant), register_node(participant + "/" + name));
-    if (outcome.refusal) return outcome.refusal->message;
+    if (outcome.refusal) return outcome.refusal->message.text();
     accept(world, key, event_from({{"action", "node.ready"}, {"public_key", key.public_key().hex()}}));
     world.begin_next_epoch();
     EXPECT_TRUE(voting_set(world.state()).validators.index_of(key.public_key()));

@@ -121,7 +121,7 @@ TEST_F(LaterRestriction, GoodsThatLeftDespiteItEndTheirCertificate) {
   embargo("BW");
   world.advance_days(5);
   for (const v1::Event& event : {ship(kNumber), amend(kNumber, {{"ship_day", world.today() - 3}})})
-    EXPECT_TRUE(world.submit(office_key("BW"), event).refusal.value().message.contains("(event cert.void)"));
+    EXPECT_TRUE(world.submit(office_key("BW"), event).refusal.value().message.text().contains("(event cert.void)"));
   by("BW", void_certificate(kNumber));
 }
 

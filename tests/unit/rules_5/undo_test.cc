@@ -200,7 +200,7 @@ TEST_F(Undoing, RepeatedCorrectionsNeverFillTheRecord) {
 TEST_F(Undoing, ARefusalNamesTheCorrectionThatWouldWork) {
   certificate_in(world, v1::CERTIFICATE_STATE_REFUSED);
   const auto advises = [&](const Signer& signer, const v1::Event& event, const char* advice) {
-    const std::string message = world.submit(signer, event).refusal.value().message;
+    const std::string message = world.submit(signer, event).refusal.value().message.text();
     EXPECT_TRUE(message.contains(advice)) << message;
   };
   advises(office_key("EC"), confirm(kNumber, "EC"), "EC can undo it (event correct.undo)");

@@ -109,7 +109,7 @@ TEST(ClientCalls, OnlyOneCallIsPostedToTheCoreAtATime) {
   }
   network.stop("BW");
   ASSERT_EQ(results.size(), kCalls);
-  EXPECT_EQ(results.front().outcome, Outcome::kPending) << results.front().refusal.message;
+  EXPECT_EQ(results.front().outcome, Outcome::kPending) << results.front().refusal.message.text();
   for (std::size_t call = 1; call < kCalls; ++call) {
     EXPECT_EQ(results[call].outcome, Outcome::kRefused) << call;
     EXPECT_EQ(results[call].refusal.reason, Reason::UNAVAILABLE) << call;

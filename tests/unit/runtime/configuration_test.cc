@@ -40,7 +40,7 @@ readers = ["192.0.2.0/24"]
 
 TEST(Configuration, ReadsEverySetting) {
   const auto read = parse_configuration(kGood, "/srv/kimberlite");
-  ASSERT_TRUE(read) << read.error().message;
+  ASSERT_TRUE(read) << read.error().message.text();
   EXPECT_EQ(read->participant, "BW");
   EXPECT_EQ(read->key_file, "/srv/kimberlite/node.key");
   EXPECT_EQ(read->genesis_file, "/srv/genesis.json");
@@ -86,7 +86,7 @@ readers = ["local",
 )",
                                                          "/srv"));
   EXPECT_EQ(error.reason, Reason::BAD_CONFIGURATION);
-  const std::string& all = error.message;
+  const std::string& all = error.message.text();
   for (const auto* fault :
        {"line 2: node.participant", "line 3: node.colour: unknown setting", "line 6: listen.peer",
         "line 7: listen.grpc", "line 10: log.level: \"loud\" is not one of", "line 13: limits.pool_envelopes_max",
@@ -100,7 +100,7 @@ TEST(Configuration, PublicAddressDisablesLocalReadersByDefault) {
   const auto readers = [](const std::string& more) {
     const auto read = parse_configuration(
         "[node]\nparticipant = \"BW\"\n[listen]\npeer = \"a:1\"\ngrpc = \"a:2\"\nhttp = \"a:3\"\n" + more, "/srv");
-    EXPECT_TRUE(read) << read.error().message;
+    EXPECT_TRUE(read) << read.error().message.text();
     return read->readers;
   };
   ASSERT_EQ(readers("").size(), 1U);
@@ -113,7 +113,7 @@ TEST(Configuration, PublicAddressDisablesLocalReadersByDefault) {
   for (const char* wrong : {"ledger.example", "https://ledger.example/path", "ftp://ledger.example"}) {
     const Error read =
         test::error_of(parse_configuration("[listen]\npublic_address = \"" + std::string(wrong) + "\"\n", "/srv"));
-    EXPECT_NE(read.message.find("line 2: listen.public_address"), std::string::npos) << read.message;
+    EXPECT_NE(read.message.text().find("line 2: listen.public_address"), std::string::npos) << read.message.text();
   }
 }
 
@@ -129,12 +129,13 @@ TEST(Configuration, OperatorContactIsOneShortVisibleLine) {
   for (const std::string& good : {std::string("Bureau du PK, +225 27 20 00 00, pk@example.org"), std::string(300, 'x')})
     EXPECT_EQ(test::must(with_contact(good))->operator_contact, good);
   for (const std::string& wrong : {std::string(301, 'x'), std::string("two\\nlines"), std::string("a\\u202Eb")})
-    EXPECT_TRUE(test::error_of(with_contact(wrong)).message.starts_with("line 7: node.operator_contact")) << wrong;
+    EXPECT_TRUE(test::error_of(with_contact(wrong)).message.text().starts_with("line 7: node.operator_contact"))
+        << wrong;
 }
 
 TEST(Configuration, SyntaxErrorNamesItsLine) {
   const Error error = test::error_of(parse_configuration("[node]\nparticipant = \n", "/srv"));
-  EXPECT_NE(error.message.find("line 2"), std::string::npos) << error.message;
+  EXPECT_NE(error.message.text().find("line 2"), std::string::npos) << error.message.text();
 }
 
 }  // namespace

@@ -140,8 +140,9 @@ bool CoreHarness::advance_until(const std::function<bool()>& condition) {
 
 ExecutedPtr CoreHarness::build(const BlockTemplate& what, const std::vector<EnvelopePtr>& envelopes) const {
   Execution builder(network_.genesis().chain_id, validators().digest(), store_->snapshot());
-  auto block = builder.build(builder.newest(), what, envelopes, true,
-                             [](const EnvelopePtr&, const ledger::Refusal& why) { ADD_FAILURE() << why.message; });
+  auto block =
+      builder.build(builder.newest(), what, envelopes, true,
+                    [](const EnvelopePtr&, const ledger::Refusal& why) { ADD_FAILURE() << why.message.text(); });
   return block;
 }
 

@@ -32,7 +32,7 @@ class EpochTest : public ::testing::Test {
   void issue(const std::string& through) {
     const auto result = network_.submit(through, network_.issue("BW", "EC", ++number_));
     ASSERT_EQ(result.outcome, Outcome::kFinal)
-        << through << " " << result.refusal.message << " " << network_.node(through).status().core.why;
+        << through << " " << result.refusal.message.text() << " " << network_.node(through).status().core.why;
   }
 
   std::uint64_t height(const std::string& code) { return network_.node(code).snapshot()->tip().height.value; }

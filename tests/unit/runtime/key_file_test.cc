@@ -62,8 +62,9 @@ TEST_F(NodeKeyFileTest, RejectsAPassphraseProtectedKeyWithARemedy) {
   const auto refused = read_key_file(file_);
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().reason, Reason::BAD_CONFIGURATION);
-  EXPECT_NE(refused.error().message.find("`kimberlite keys unprotect " + file_.string() + "`"), std::string::npos)
-      << refused.error().message;
+  EXPECT_NE(refused.error().message.text().find("`kimberlite keys unprotect " + file_.string() + "`"),
+            std::string::npos)
+      << refused.error().message.text();
 }
 
 TEST_F(NodeKeyFileTest, LeavesNoCopyInMemory) {

@@ -19,7 +19,7 @@ grpc = "127.0.0.1:7201"
 http = "127.0.0.1:7301"
 )",
                                         "/srv/kimberlite");
-  ASSERT_TRUE(read) << read.error().message;
+  ASSERT_TRUE(read) << read.error().message.text();
   EXPECT_TRUE(read->libsodium_only);
 }
 

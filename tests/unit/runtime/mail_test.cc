@@ -114,7 +114,7 @@ TEST(MailNotifications, CoverEveryStateOfACertificate) {
 }
 
 TEST(MailSettings, NeedASenderAndPlainAddresses) {
-  const auto faults = [](const std::string& text) { return parse_configuration(text, "/srv").error().message; };
+  const auto faults = [](const std::string& text) { return parse_configuration(text, "/srv").error().message.text(); };
   EXPECT_THAT(faults("[mail]\nsendmail = \"x\""), HasSubstr("mail.sendmail: must be set together with mail.from"));
   EXPECT_THAT(faults("[mail]\nfrom = \"-f@example.org\""), HasSubstr("mail.from: expected one e-mail address"));
   EXPECT_THAT(faults("[mail]\noffice = \"A <a@example.org>\""), HasSubstr("mail.office: expected one e-mail address"));

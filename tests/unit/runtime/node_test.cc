@@ -52,7 +52,7 @@ TEST(Node, FourAgreeOnEvents) {
     const auto& from = kFour[i % 4];
     const auto result = network.submit(kFour[(i + 1) % 4], network.issue(from, kFour[(i + 2) % 4], i));
     ASSERT_EQ(result.outcome, Outcome::kFinal)
-        << i << " " << result.refusal.message << " " << network.node("BW").status().core.replica.wait_reason;
+        << i << " " << result.refusal.message.text() << " " << network.node("BW").status().core.replica.wait_reason;
   }
   EXPECT_TRUE(network.wait_equal(1));
   const auto value = test::must(network.node("IN").snapshot()->get("certificate/BW-0000001"));

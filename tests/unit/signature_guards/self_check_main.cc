@@ -6,6 +6,6 @@
 
 int main() {
   const auto checked = kimberlite::check_fast_verification();
-  std::puts(checked ? "the self-check passed" : checked.error().message.c_str());
+  std::puts(checked ? "the self-check passed" : checked.error().message.text().c_str());
   return checked ? 0 : 1;
 }

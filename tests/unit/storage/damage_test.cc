@@ -244,7 +244,7 @@ TEST_F(DamageTest, ZerosInMiddleOfLogAreReported) {
     damage(log, with_zeros(bytes, page, page + kPageBytes));
     const Error store = test::error_of(Store::open(test_options(damaged())));
     EXPECT_EQ(store.reason, Reason::STORE_CORRUPT);
-    EXPECT_NE(store.message.find("valid records follow"), std::string::npos) << store.to_string();
+    EXPECT_NE(store.message.text().find("valid records follow"), std::string::npos) << store.to_string();
   }
 }
 

@@ -219,7 +219,7 @@ TEST_F(OpenTest, RecordOfAnotherEventsRootIsRefused) {
   }
   const Error error = test::error_of(Store::open(test_options(folder_.path())));
   EXPECT_EQ(error.reason, Reason::STORE_CORRUPT);
-  EXPECT_NE(error.message.find("events root"), std::string::npos) << error.to_string();
+  EXPECT_NE(error.message.text().find("events root"), std::string::npos) << error.to_string();
 }
 
 TEST_F(OpenTest, InterruptedCreationIsCompleted) {

@@ -403,7 +403,7 @@ TEST(VoteJournal, AGroupWhoseSyncFailedIsWrittenAgain) {
     constexpr std::uint64_t kWrites = 2;  // both copies of one block
     disk->fail_at = disk->calls + kWrites;
     const Error error = test::error_of((*journal)->append(std::vector{entry(3)}));
-    ASSERT_NE(error.message.find("sync"), std::string::npos);
+    ASSERT_NE(error.message.text().find("sync"), std::string::npos);
     disk->fail_at = UINT64_MAX;
   }
   ASSERT_EQ((*open(disk))->next_sequence(), 4U) << "the group is read back from the page cache and used";

@@ -26,7 +26,7 @@ class Columns : public testing::Test {
     const auto result = run_query(database_, parse_query(target).value());
     if (result) return std::to_string(result->rows.size()) + " rows";
     EXPECT_EQ(result.error().reason, Reason::BAD_REQUEST);
-    return result.error().message;
+    return result.error().message.text();
   }
 
   Database database_ = Database::open(test::year_tables(), Database::Mode::kRead).value();

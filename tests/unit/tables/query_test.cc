@@ -74,6 +74,7 @@ TEST_F(QueryTest, ResistsSqlInjection) {
     EXPECT_EQ(run_target(target).error().reason, Reason::NOT_FOUND) << target;
   for (const char* target : {"parcels?order=carats;DROP", "parcels?1%3D1%20OR%20number=A", "parcels?colour=blue"})
     EXPECT_THAT(numbers(target), HasSubstr("parcels has no column")) << target;
+  EXPECT_EQ(run_target("parcels?colour=blue").error().message.remedy().field(), "colour");
   EXPECT_EQ(numbers("parcels"), "ABC");
 }
 

@@ -101,7 +101,7 @@ TEST(RowFilter, TraderSeesOnlyOwnCertificates) {
   }
   const auto motions = may_query(reader, {.table = "motions"});
   ASSERT_FALSE(motions);
-  EXPECT_THAT(motions.error().message, HasSubstr("the key of a participant or observer"));
+  EXPECT_THAT(motions.error().message.text(), HasSubstr("the key of a participant or observer"));
 }
 
 /// Returns a copy of the 2007 tables in which every dollar amount is different.

@@ -51,9 +51,9 @@ unsigned refused_status(const error_code& error) {
 }
 
 ApiResponse too_large(std::size_t bytes_max) {
-  ApiResponse response = error_response({Reason::BAD_REQUEST, "body",
-                                         "the request body exceeds the limit of " + std::to_string(bytes_max) +
-                                             " bytes. Split it into smaller requests."});
+  ApiResponse response = error_response(
+      {Reason::BAD_REQUEST, "body", "the request body exceeds the limit of " + std::to_string(bytes_max) + " bytes",
+       "Split it into smaller requests."});
   response.status = 413;
   return response;
 }

@@ -37,7 +37,7 @@ class ImportAfterCorrection : public ImportOfRecordings {
   /// Returns the messages of the failed lines.
   std::string failures() const {
     std::string text;
-    for (const LineResult& line : report_.differing) text += line.message;
+    for (const LineResult& line : report_.differing) text += line.message.text();
     return text;
   }
   /// Expects that every line is sent and takes effect.

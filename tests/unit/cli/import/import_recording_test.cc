@@ -75,7 +75,7 @@ TEST_F(ImportOfRecordings, RepeatsNoVoidedAmendedOrDuplicateRecord) {
 
   EXPECT_EQ(run_import(line_of("receipt.refuse", "AO-0000003", cause)),
             "0 accepted, 0 known, 0 recorded, 0 held; 1 UNKNOWN_CERTIFICATE number");
-  EXPECT_THAT(report_.differing.at(0).message, ::testing::HasSubstr("AO-0000003-IN, AO-0000003-IN2"));
+  EXPECT_THAT(report_.differing.at(0).message.text(), ::testing::HasSubstr("AO-0000003-IN, AO-0000003-IN2"));
 }
 
 TEST_F(ImportOfRecordings, RefusesALineThatRepeatsARecordOfTheSameFile) {
@@ -128,10 +128,11 @@ TEST_F(ImportOfRecordings, NeverConfirmsARecordThatIsOnHold) {
   std::ostringstream check;
   summarize_dry_run(report_).print(check);
   EXPECT_THAT(check.str(), ::testing::StartsWith("0 rows can be sent in full\n1 row will record the printed"));
-  EXPECT_THAT(report_.differing.at(0).message, ::testing::HasSubstr("as AO-0000001-IN, which starts on hold (another"));
+  EXPECT_THAT(report_.differing.at(0).message.text(),
+              ::testing::HasSubstr("as AO-0000001-IN, which starts on hold (another"));
   EXPECT_EQ(run_import(text, "IN", "week"), "0 accepted, 0 known, 0 recorded, 1 held; 2 WRONG_STATE ");
   EXPECT_THAT(
-      report_.differing.at(0).message,
+      report_.differing.at(0).message.text(),
       ::testing::StartsWith("the record AO-0000001-IN is on hold (another certificate with this number has been "
                             "presented), so the import does not confirm its receipt."));
   EXPECT_EQ(report_.exit_code({}), ExitCode::kVerdictsDiffer);
@@ -277,7 +278,8 @@ TEST_F(ImportOfRecordings, ComparesEveryColumnOfARowWithAnIssuedOrRecordedCertif
           ASSERT_THAT(run_import(absl::StrReplaceAll(text, {{cell, changed}}), "IN", has_only_record ? "" : number),
                       ::testing::StartsWith("0 accepted, 0 known"))
               << difference;
-          EXPECT_THAT(report_.differing.at(0).message, ::testing::HasSubstr(absl::StrCat(" in ", difference, ". ")));
+          EXPECT_THAT(report_.differing.at(0).message.text(),
+                      ::testing::HasSubstr(absl::StrCat(" in ", difference, ". ")));
         }
       after_reading_ = nullptr;
       EXPECT_EQ(run_import(text, "IN", number), absl::StrCat("1 accepted, ", known, " known, 0 recorded, 0 held"));
@@ -299,7 +301,7 @@ TEST_F(ImportOfRecordings, RejectsAReceiptThatNamesAnotherExporter) {
   const std::string row = "Certificate no,Carats,Date of receipt,Exporting country\nBW-0000001,10.00,2007-01-10,";
   for (const std::string& text : {row + "AO\n", line_of("receipt.confirm", "BW-0000001", R"(,"exporter":"AO")")}) {
     ASSERT_THAT(run_import(text), ::testing::EndsWith("BAD_REQUEST exporter"));
-    EXPECT_THAT(report_.differing.at(0).message, ::testing::HasSubstr(" in exporter (row: AO; ledger: BW). "));
+    EXPECT_THAT(report_.differing.at(0).message.text(), ::testing::HasSubstr(" in exporter (row: AO; ledger: BW). "));
   }
   EXPECT_EQ(run_import(row + "BW\n"), "1 accepted, 0 known, 0 recorded, 0 held");
 }
@@ -311,7 +313,7 @@ TEST_F(ImportOfRecordings, ComparesEmptiedCellsAndCancelledRowsWithAnIssuedCerti
   ASSERT_EQ(run_import(text, "BW"), "1 accepted, 0 known, 0 recorded, 0 held");
   ASSERT_THAT(run_import(absl::StrReplaceAll(text, {{"IN-TRADER-01", ""}}), "BW"),
               ::testing::EndsWith("DUPLICATE_NUMBER number"));
-  EXPECT_THAT(report_.differing.at(0).message,
+  EXPECT_THAT(report_.differing.at(0).message.text(),
               ::testing::StartsWith("the row differs from your certificate BW-0000001 in importer_trader (row: none; "
                                     "ledger: IN-TRADER-01). Correct the row. If the certificate is wrong, void it"));
 
@@ -346,7 +348,7 @@ TEST_F(ImportOfRecordings, NeverSkipsAChangedLineAsKnown) {
     EXPECT_THAT(run_import(absl::StrReplaceAll(line, {{text, changed}}), "IN", "week"),
                 ::testing::StartsWith("0 accepted, 0 known"))
         << line << changed;
-    return report_.differing.at(0).message;
+    return report_.differing.at(0).message.text();
   };
   for (const std::string& line : {record, issue})
     EXPECT_THAT(refusal(line, R"(,"unknown_origin":true)", ""),

@@ -381,7 +381,7 @@ TEST_F(ComparedFile, AContradictionLeavesAForkFileThatNeverPassesAsAProof) {
   EXPECT_EQ(verify(file, "", {"--fingerprint", std::string(64, '0')})["/reason"], "WRONG_NETWORK");
 
   const std::string bytes = read_file(file).value();
-  EXPECT_THAT(describe_wrong_file(bytes, FileKind::kGenesis), StartsWith("this is the evidence of a fork"));
+  EXPECT_THAT(describe_wrong_file(bytes, FileKind::kGenesis).text(), StartsWith("this is the evidence of a fork"));
   save("cut", bytes.substr(0, bytes.size() / 2));
   EXPECT_EQ(verify("cut").code, 4);
   EXPECT_EQ(verify("cut")["/fork"], "absent");

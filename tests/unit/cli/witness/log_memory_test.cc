@@ -183,7 +183,7 @@ TEST_F(LogMemoryTest, DamageIsNeitherForkNorReasonToForget) {
   EXPECT_EQ(show(behind), "ok");
   EXPECT_THAT(fork_files(memory_), IsEmpty());
   test::must(replace_file(memory_ / "checkpoint", "damaged"));
-  EXPECT_THAT(open().error().message, HasSubstr("Restore"));
+  EXPECT_THAT(open().error().message.text(), HasSubstr("Restore"));
 }
 
 TEST_F(LogMemoryTest, ForkFileCannotAccuseHonestValidators) {
