@@ -1,6 +1,6 @@
 # Kimberlite has one CMake target for each module. See README.md for how to build and run it.
 cmake_minimum_required(VERSION 3.25)
-project(kimberlite VERSION 0.5.0 LANGUAGES CXX)
+project(kimberlite VERSION 0.6.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

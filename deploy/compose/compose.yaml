@@ -1,7 +1,7 @@
 # A trial network of four nodes on one machine. All secret keys are in one volume, so never use it for real certificates.
 # See "Try four nodes with Compose" in manual/operations/tarball-and-image.md.
 x-kimberlite: &kimberlite
-  image: localhost/kimberlite:0.5.0
+  image: localhost/kimberlite:0.6.0
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

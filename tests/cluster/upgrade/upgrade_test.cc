@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 #include <signal.h>
 
+#include <cstdint>
 #include <cstdlib>
 #include <string>
 #include <vector>
@@ -52,10 +53,28 @@ void correct_with_one_key(DaemonNetwork& network) {
   for (const std::string& command : commands) run_cli_checked(network, absl::StrSplit(command, ' '));
 }
 
-TEST(Upgrade, BothBuildsAgreeOnTheCorrectionsOfVersion4) {
+/// Makes corrections of rules version 5: one that takes effect at once, one that is signed, and one that is rejected.
+void correct_by_proposal(DaemonNetwork& network) {
+  const std::vector<std::string> commands{
+      "issue BW-9000001 --importer IN --basis production --origin BW --carats 10 --usd 100 --parcels 1"
+      " --hs 710231:10:100",
+      "ship BW-9000001",
+      "arrive BW-9000001",
+      "refuse BW-9000001 --cause invoice",
+      "correct undo BW-9000001 --step refusal --cause slip",
+      "correct certificate BW-9000001 --carats 8 --cause slip",
+      "correct sign BW-9000001-C2 --as IN",
+      "correct certificate BW-9000001 --carats 9 --cause slip",
+      "correct reject BW-9000001-C3 --cause weighed --as IN",
+      "confirm BW-9000001 --carats 8"};
+  for (const std::string& command : commands) run_cli_checked(network, absl::StrSplit(command, ' '));
+}
+
+/// Runs `work` on a network of both builds under the rules version `rules`, and checks that all nodes get the same log.
+void expect_both_builds_to_agree(std::uint32_t rules, void (*work)(DaemonNetwork&)) {
   const char* previous = std::getenv("KIMBERLITE_PREVIOUS");
   ASSERT_NE(previous, nullptr) << "set KIMBERLITE_PREVIOUS to what tests/cluster/previous-daemon prints";
-  ReadyNetwork network({.rules = 4, .daemon = previous, .unconnected = {"AO"}});
+  ReadyNetwork network({.rules = rules, .daemon = previous, .unconnected = {"AO"}});
   // With two nodes of each build, every block needs a vote from both.
   for (const std::string code : {"AE", "BW"}) {
     ASSERT_EQ(network.signal(code, SIGTERM), 0) << code;
@@ -63,10 +82,18 @@ TEST(Upgrade, BothBuildsAgreeOnTheCorrectionsOfVersion4) {
     network.start(code);
     ASSERT_TRUE(network.wait_ready(code, kWaitTimeoutMs)) << code << network.describe();
   }
-  correct_with_one_key(network);
+  work(network);
   ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   for (const auto& code : network.codes()) EXPECT_EQ(peer_faults(network, code), "kimberlite_peer_faults 0") << code;
   run_cli_checked(network, {"audit"});
+}
+
+TEST(Upgrade, BothBuildsAgreeOnTheCorrectionsOfVersion4) {
+  expect_both_builds_to_agree(4, correct_with_one_key);
+}
+
+TEST(Upgrade, BothBuildsAgreeOnTheCorrectionsOfVersion5) {
+  expect_both_builds_to_agree(5, correct_by_proposal);
 }
 
 TEST(Upgrade, BothBuildsAgreeWhileTheRulesVersionRises) {

@@ -66,15 +66,15 @@ std::string release_refusal(const std::string& software) {
 TEST(Hello, PreviousAndAllLaterReleasesAreAccepted) {
   const std::string previous = "kimberlited " + std::string(oldest_supported_release());
   for (const std::string& software :
-       {software_with_rules(previous, 4), node_software(), std::string("kimberlited 0.100.0, rules 9"),
+       {software_with_rules(previous, 5), node_software(), std::string("kimberlited 0.100.0, rules 9"),
         std::string("kimberlited 10.0.0-rc1")})
     EXPECT_EQ(release_refusal(software), "") << software;
 }
 
 TEST(Hello, OlderReleaseIsRefusedNamingBoth) {
   EXPECT_TRUE(release_refusal("kimberlited 0.1.0").contains("runs release 0.1.0"));
-  const std::string message = release_refusal("kimberlited 0.3.10, rules 3");
-  EXPECT_TRUE(message.contains("runs release 0.3.10")) << message;
+  const std::string message = release_refusal("kimberlited 0.4.10, rules 4");
+  EXPECT_TRUE(message.contains("runs release 0.4.10")) << message;
   EXPECT_TRUE(message.contains(std::string(oldest_supported_release()) + " or later")) << message;
 }
 
