@@ -394,10 +394,8 @@ Result<void> print_trace(const Context& context, const TableOptions& options, co
   context.out << '\n';
   print_shares(context.out, shares);
   query.table = tables::kCustodyCorrections;
-  const Result<QueryResult> corrections = query_tables(context, query, options.file);
-  // A node of release 0.4.0 has neither this table nor corrections.
-  if (!corrections && corrections.error().reason != Reason::NOT_FOUND) return std::unexpected(corrections.error());
-  if (corrections) print_chain_corrections(context.out, *corrections);
+  TRY_ASSIGN(const QueryResult corrections, query_tables(context, query, options.file));
+  print_chain_corrections(context.out, corrections);
   query.table = tables::kMiningTrace;
   TRY_ASSIGN(const QueryResult mining, query_tables(context, query, options.file));
   if (mining.rows.empty()) return {};
@@ -413,19 +411,11 @@ Result<void> save_workbook(const Context& context, const Query& query, const std
   return write_new_file(path, workbook.bytes, kSecretMode);
 }
 
-/// Returns true if the command asks for a participant's anomalies, and the node has the condition `party` for them. A
-/// node of an earlier release can only match the subject exactly.
-bool asks_for_anomalies_of_party(const Context& context, const TableOptions& options) {
-  if (options.table != "anomalies" || !is_participant_code(options.subject)) return false;
-  const auto probe = query_tables(
-      context, {.table = "anomalies", .conditions = {{"party", options.subject}, {"indicator", "A39"}}}, options.file);
-  return probe || (probe.error().reason != Reason::BAD_REQUEST && probe.error().reason != Reason::NOT_FOUND);
-}
-
 /// Runs a table query and prints the result. Text output shows `empty_message`, if set, in place of a count of 0 rows.
 ExitCode run_query(const Context& context, const TableOptions& options, std::string_view column,
                    std::string_view empty_message) {
-  const auto query = build_query(options, asks_for_anomalies_of_party(context, options) ? "party" : column);
+  const bool is_anomalies_of_party = options.table == "anomalies" && is_participant_code(options.subject);
+  const auto query = build_query(options, is_anomalies_of_party ? "party" : column);
   if (!query) return context.report(query.error(), ExitCode::kUsage);
   if (!options.workbook.empty()) {
     const Result<void> saved = save_workbook(context, *query, options.workbook);
@@ -436,15 +426,11 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
     const auto known = no_party ? check_party(context, options.subject, options.file) : Result<void>();
     return context.report(known ? why : known.error());
   };
-  const auto warn_about_verdict = [&] {
-    if (query->table == tables::kCheck && options.file.empty()) warn_if_verdict_ignores_concerns(context);
-  };
   // Stream a CSV export that has no row limit. A query about one certificate needs the access check below, so it is
   // streamed only if it fills more than one page.
   const bool wants_all_rows = options.csv && !options.limit && !options.offset;
   const auto stream_csv = [&] {
     const auto written = write_csv(context, *query, options.file);
-    if (written) warn_about_verdict();
     return written ? ExitCode::kOk : refused(written.error());
   };
   if (wants_all_rows && column != "number") return stream_csv();
@@ -457,7 +443,6 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   if (!result) return refused(result.error());
   warn_if_stale(context, result->stale_reason);
   if (wants_all_rows && result->more) return stream_csv();
-  warn_about_verdict();
   if (options.is_trace && !options.csv && !context.options.json) {
     const Result<void> printed = print_trace(context, options, *result);
     return printed ? ExitCode::kOk : refused(printed.error());

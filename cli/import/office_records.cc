@@ -54,12 +54,8 @@ class NameSender {
 
  private:
   Result<void> send() {
-    auto response = office_->post(resource_, {{"fill", batch_}});
-    // A node of release 0.4.0 takes the request for a single entry.
-    if (!response && response.error().reason == Reason::MISSING_FIELD)
-      return fail(Reason::RELEASE_TOO_OLD, "node", "the node cannot store the names of a register", "Upgrade it.");
-    TRY(response);
-    auto* results = (*response)["results"].if_array();
+    TRY_ASSIGN(auto response, office_->post(resource_, {{"fill", batch_}}));
+    auto* results = response["results"].if_array();
     if (results == nullptr || results->size() != batch_.size() ||
         !std::ranges::all_of(*results, &boost::json::value::is_object))
       return fail(Reason::UNAVAILABLE, "node", "the node did not return a result for each name");

@@ -108,7 +108,7 @@ Result<void> add_verdicts(const NodeAddress& node, const std::string& node_parti
     return fail(Reason::UNAVAILABLE, "node", "the node did not return a verdict for each event");
   for (std::size_t at = 0; at < entries.size(); ++at) {
     const auto* verdict = verdicts->get_array()[at].if_object();
-    // A node of release 0.4.0 sends no concerns. The page then shows that they were not checked.
+    // Only the node's assessment counts. If it sends none, the page shows that concerns were not checked.
     for (const char* key : {"concerns", "unchecked", "stops"}) entries[at]->erase(key);
     for (const char* key : {"refusal", "on_ledger", "concerns", "unchecked", "stops"})
       if (verdict != nullptr && verdict->contains(key)) (*entries[at])[key] = verdict->at(key);

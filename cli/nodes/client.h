@@ -49,7 +49,7 @@ class NodeClient {
   /// Returns all serialized records whose keys start with `prefix`.
   Result<StateChanges> values(const std::string& prefix);
   Result<v1::ListStateResponse> list(const std::string& prefix, const std::string& page_token, std::uint32_t page_size);
-  /// `with_related` requests StateProof.related, which a node of release 0.4.0 never adds.
+  /// `with_related` requests StateProof.related.
   Result<v1::StateProof> prove(const std::string& key, bool with_related = false);
   /// Fails with RELEASE_TOO_OLD if check_node_release() refuses the node.
   Result<v1::GetStatusResponse> status();

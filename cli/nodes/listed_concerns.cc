@@ -54,13 +54,8 @@ std::optional<guidance::Concern> parse_listed_concern(const boost::json::value& 
 }  // namespace
 
 Result<boost::json::object> fetch_concerns(const Context& context, std::span<const std::string> ids) {
-  const auto body = download_from_nodes(context, "/v1/concerns?number=" + absl::StrJoin(ids, ","));
-  // Release 0.4.0 takes the path for the name of a table, and its error lists all tables.
-  if (!body && body.error().field == "table")
-    return fail(Reason::NOT_FOUND, "concerns", "the node runs an older release",
-                "Ask its operator to upgrade it, or choose another node with --node.");
-  if (!body) return std::unexpected(body.error());
-  return parse_object(*body, "concerns");
+  TRY_ASSIGN(const auto body, download_from_nodes(context, "/v1/concerns?number=" + absl::StrJoin(ids, ",")));
+  return parse_object(body, "concerns");
 }
 
 void add_concerns_of_hidden_records(const Context& context, const v1::CertificateRecord& certificate,
@@ -87,13 +82,6 @@ void add_concerns_of_hidden_records(const Context& context, const v1::Certificat
     }
   }
   guidance::derive_verdict_from_concerns(certificate, assessment);
-}
-
-void warn_if_verdict_ignores_concerns(const Context& context) {
-  const auto response = fetch_concerns(context, {});
-  if (response || response.error().reason != Reason::NOT_FOUND || response.error().field != "concerns") return;
-  context.err << "warning: the node runs an older release, whose verdict ignores some concerns. To see them all, run "
-                 "`kimberlite show` with the certificate's number.\n";
 }
 
 void ListedConcerns::fetch(const std::vector<std::string>& ids) {

@@ -20,17 +20,14 @@ namespace kimberlite::cli {
 /// The most ids in one request. It is the limit of /v1/concerns.
 inline constexpr std::size_t kListedConcernsBatchMax = 200;
 
-/// Returns a node's response to /v1/concerns for at most kListedConcernsBatchMax ids. Fails with NOT_FOUND if the
-/// node's release has no concerns, with MALFORMED, or as download_from_nodes() does.
+/// Returns a node's response to /v1/concerns for at most kListedConcernsBatchMax ids. Fails with MALFORMED, or as
+/// download_from_nodes() does.
 Result<boost::json::object> fetch_concerns(const Context& context, std::span<const std::string> ids);
 
 /// Adds the concerns that a node finds in records that the reader may not read, and updates the verdict. It asks only
 /// if some facts are hidden. Without a usable response, hidden sources count as not checked.
 void add_concerns_of_hidden_records(const Context& context, const v1::CertificateRecord& certificate,
                                     guidance::CertificateAssessment& assessment);
-
-/// Prints a warning if the node's release has no concerns, so that its verdict on a certificate can ignore some.
-void warn_if_verdict_ignores_concerns(const Context& context);
 
 class ListedConcerns {
  public:

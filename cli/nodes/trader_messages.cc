@@ -26,7 +26,7 @@ Result<MessagesByCertificate> fetch_trader_messages(const NodeAddress& node, std
   const auto body = call_unless_silent(node, {NodePort::kHttp, timeout_ms}, [&] {
     return HttpGet(node.http, timeout_ms, node.access_key, node.tls).get("/v1/office/remarks");
   });
-  // Another government's node, or one of a release without office records, has no messages for this reader.
+  // Another government's node has no messages for this reader.
   if (!body && body.error().reason != Reason::UNAVAILABLE && body.error().reason != Reason::OVERLOADED)
     return MessagesByCertificate();
   TRY(body);

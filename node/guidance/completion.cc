@@ -128,10 +128,7 @@ class Completion {
   [[nodiscard]] json::value derived_id(const Message& event) const {
     const auto* write_off = dynamic_cast<const v1::StockWriteOff*>(&event);
     if (write_off == nullptr || office_.party.empty()) return nullptr;
-    // A node of an older release refuses to look up a write-off.
-    return json::value(is_in_force(state_, RulesFeature::kCorrections)
-                           ? default_write_off_id(state_, office_.party, *write_off)
-                           : content_id(office_.party, *write_off));
+    return json::value(default_write_off_id(state_, office_.party, *write_off));
   }
 
   /// If nobody holds the prefix, returns the prefix itself. The rules then explain that no such participant is listed.

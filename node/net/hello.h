@@ -20,7 +20,7 @@ inline constexpr std::uint32_t kPeerProtocol = 1;
 inline constexpr std::size_t kHelloBytesMax = 4 * 1024;
 
 /// Appends the newest version of the ledger rules that this node supports to a software string, as in "kimberlited
-/// 0.4.0, rules 4". The Hello message has no separate field for this version, because a node closes the connection on
+/// 0.5.0, rules 5". The Hello message has no separate field for this version, because a node closes the connection on
 /// any unknown field.
 std::string software_with_rules(std::string_view software, std::uint32_t rules);
 /// Removes the suffix added by software_with_rules, if present.

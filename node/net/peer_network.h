@@ -51,7 +51,7 @@ inline constexpr std::size_t kPriorities = 4;
 
 /// The protocols of a connection, oldest first. Two nodes use the newest that both support.
 enum class Protocol : std::uint8_t {
-  kWholeFrames,  ///< each frame is sent in one piece; the only protocol of releases up to 0.4.0
+  kWholeFrames,  ///< each frame is sent in one piece; for OneShotClient, and to refuse a node that is too old
   kPaced,        ///< bulk data is sent in pieces, which the receiver confirms; also has the message EnvelopeOffer
 };
 

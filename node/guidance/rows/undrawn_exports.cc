@@ -47,7 +47,7 @@ void UndrawnExports::list_once() {
     return ++searched < kSearchedWriteOffsMax;
   };
   is_complete_ = list(ledger::key_of<v1::LotRecord>(), add_lot) && lots_.size() <= kDeclaredLotsMax;
-  // A node of release 0.4.0 cannot list write-offs, and its lots have none.
+  // Only write-offs from lots matter, and the list of all write-offs can be long.
   if (std::ranges::any_of(lots_, [](const v1::LotRecord& lot) { return lot.written_off_centicarats() > 0; }))
     is_complete_ = list(ledger::key_of<v1::WriteOffRecord>(), add_write_off) && is_complete_;
 }

@@ -15,7 +15,6 @@
 #include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
 #include "proto/messages/envelope.h"
-#include "proto/rules_features.h"
 
 namespace kimberlite::runtime {
 namespace {
@@ -43,12 +42,8 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
   send_initial_state(peer);
   // The status comes last, so that a peer with an empty journal knows that all of its earlier votes have been echoed.
   send_voting_status(peer);
-  if (!is_halted()) gossip_.connected(peer, hello.protocol);
+  if (!is_halted()) gossip_.connected(peer);
   schedule_offline_report();
-  // A node of release 0.4.0 sends no status while it votes. A newer node's Hello must not count, because it may
-  // come from that node's validator discovery, which states height 0 and echoes nothing.
-  if (!has_feature(hello.rules, RulesFeature::kCorrections))
-    eligibility_.on_initial_state(peer, Height{hello.final_height});
 }
 
 void Core::send_initial_state(std::size_t peer) {

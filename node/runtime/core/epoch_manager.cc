@@ -31,11 +31,8 @@ bool EpochManager::advance() {
 }
 
 void EpochManager::replay_buffered_frames() {
-  for (auto& [peer, known] : peers_) {
+  for (auto& [peer, known] : peers_)
     for (auto& frame : std::exchange(known.next_epoch_frames, {})) parts_.replay_frame(peer, std::move(frame));
-    if (known.newest_finalization && known.newest_finalization->epoch == current_epoch())
-      parts_.replay_frame(peer, std::exchange(known.newest_finalization, std::nullopt)->frame);
-  }
 }
 
 void EpochManager::request_finalizations() const {
@@ -85,7 +82,6 @@ void EpochManager::announce_epoch(std::size_t peer) const {
 void EpochManager::on_other_epoch_frame(std::size_t peer, OtherEpochFrame frame) {
   // The node entered the frame's epoch while the frame was queued for the core thread, so the inbox can verify it now.
   if (frame.epoch == current_epoch()) return parts_.replay_frame(peer, std::move(frame.frame));
-  if (frame.epoch > current_epoch() && frame.finalized) keep_if_newest_finalization(peer, frame);
   const bool is_next = frame.epoch.value == current_epoch().value + 1;
   if (is_next) buffer_for_next_epoch(peer, std::move(frame.frame));
   if (frame.epoch < current_epoch() && frame.finalized) {
@@ -111,14 +107,6 @@ void EpochManager::buffer_for_next_epoch(std::size_t peer, std::shared_ptr<const
   if (frames.size() <= kNextEpochFramesMax) return;
   frames.pop_front();
   parts_.metrics.peer_message_refused(reason_name(Reason::OVERLOADED));
-}
-
-// A peer sends its newest finalization when it connects, which may be many epochs before this node can verify it. A
-// peer of release 0.4.0 does not send it again on request, unless this node is a validator. Within an epoch, an honest
-// peer sends its finalizations in order.
-void EpochManager::keep_if_newest_finalization(std::size_t peer, const OtherEpochFrame& frame) {
-  auto& kept = peers_[peer].newest_finalization;
-  if (!kept || kept->epoch <= frame.epoch) kept = frame;
 }
 
 bool EpochManager::acquire_reply_slot(std::size_t peer, Epoch epoch) {

@@ -10,7 +10,6 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <optional>
 #include <string>
 #include <utility>
 
@@ -73,7 +72,7 @@ class EpochManager {
   void configure_peers(std::map<std::string, std::string> addresses, std::map<std::string, PublicKey> keys);
 
   /// Handles a consensus message that the inbox did not verify because it belongs to another epoch. Messages of the
-  /// next epoch are buffered until that epoch begins, and so is each peer's newest finalization of any later epoch.
+  /// next epoch are buffered until that epoch begins.
   void on_other_epoch_frame(std::size_t peer, OtherEpochFrame frame);
   /// Sends the peer the certificate that closed the previous epoch. Does nothing in the first epoch.
   void announce_epoch(std::size_t peer) const;
@@ -96,13 +95,11 @@ class EpochManager {
     Epoch replied_epoch;  // the epoch of the last out-of-epoch message that got a reply
     SteadyTime replied_at;
     std::deque<std::shared_ptr<const net::Frame>> next_epoch_frames;
-    std::optional<OtherEpochFrame> newest_finalization;  // from an epoch that this node has not reached; unverified
   };
 
   void register_peers();
   void schedule_announcement();
   void buffer_for_next_epoch(std::size_t peer, std::shared_ptr<const net::Frame> frame);
-  void keep_if_newest_finalization(std::size_t peer, const OtherEpochFrame& frame);
   void replay_buffered_frames();
   void request_closing_certificate(std::size_t peer) const;
   void send_closing_certificate(std::size_t peer, Epoch epoch) const;

@@ -5,6 +5,7 @@
 #include <chrono>
 
 #include "kimberlite/v1/peer.pb.h"
+#include "node/net/peer_network.h"
 #include "node/runtime/blocks/execution.h"
 #include "node/runtime/peers/peer_inbox.h"
 
@@ -45,8 +46,8 @@ bool Gossip::is_backlogged(const PublicKey& signer) const {
          NodeClock::now() - queue->second.front().since >= std::chrono::milliseconds(kBacklogWaitMaxMs);
 }
 
-void Gossip::connected(std::size_t peer, net::Protocol protocol) {
-  Peer& state = peers_.insert_or_assign(peer, Peer{protocol}).first->second;
+void Gossip::connected(std::size_t peer) {
+  Peer& state = peers_.insert_or_assign(peer, Peer{}).first->second;
   for (auto& envelope : parts_.pool.released()) state.add(std::move(envelope));
   offer(peer);
   if (!state.waiting.empty()) schedule(last_run_at_ + kGossipInterval);
@@ -65,7 +66,6 @@ void Gossip::offer(std::size_t peer) {
     bytes += envelope->signed_bytes().size();
   }
   if (ids.empty()) return;
-  if (found->second.protocol == net::Protocol::kWholeFrames) return respond(peer, ids);
   v1::PeerMessage message;
   for (const Digest& id : ids) message.mutable_envelope_offer()->add_ids(std::string(id.view()));
   parts_.connections.send(peer, net::Priority::kProposal, message);

@@ -15,7 +15,6 @@
 #include <utility>
 #include <vector>
 
-#include "node/net/peer_network.h"
 #include "node/runtime/blocks/pool.h"
 #include "node/runtime/blocks/submissions.h"
 #include "node/runtime/peers/membership.h"
@@ -73,9 +72,9 @@ class Gossip {
   /// Returns true if the links are too slow to admit another envelope of this signer (see kBacklogEnvelopesMax).
   [[nodiscard]] bool is_backlogged(const PublicKey& signer) const;
   /// Sends the peer the gossip that it may have missed, because this node may hold the only copy of an envelope.
-  void connected(std::size_t peer, net::Protocol protocol);
+  void connected(std::size_t peer);
   void disconnected(std::size_t peer) { peers_.erase(peer); }
-  /// Names the oldest pending envelopes to a peer. A peer whose protocol has no offers gets the envelopes themselves.
+  /// Names the oldest pending envelopes to a peer.
   void offer(std::size_t peer);
   /// Sends the requested envelopes, up to the size of a block, except for those that are still in the send queue.
   void respond(std::size_t peer, const std::vector<Digest>& ids);
@@ -89,7 +88,6 @@ class Gossip {
   };
   using Ids = std::unordered_set<Digest, DigestHash>;  // never iterated
   struct Peer {
-    net::Protocol protocol{};
     bool is_slow{};                        // it had not taken the last batch when the next one started
     std::deque<EnvelopePtr> waiting = {};  // released, but not in the send queue yet
     Ids waiting_ids = {};                  // those of `waiting`, except for envelopes that a request has moved ahead

@@ -66,7 +66,8 @@ class VotingEligibility {
   /// Returns true while the journal is empty and the node has not yet established that the key is new.
   [[nodiscard]] bool awaits_first_vote() const { return awaiting_first_vote_; }
   /// Counts a peer towards the quorum for the first vote. Call it after the votes that the peer echoes on connecting.
-  /// `height` is the final height in its Hello.
+  /// `height` is the final height in its Hello. A Hello alone must not count, because it may come from the peer's
+  /// validator discovery, which states height 0 and echoes nothing.
   void on_initial_state(std::size_t peer, Height height);
   /// Retires this node's key. Call it when a peer sends a vote signed by that key while the journal is empty, which
   /// shows that the journal has lost votes.

@@ -33,7 +33,7 @@ struct OmittedGoods {
   std::string text;  ///< English sentences that also name the query that finds those goods.
 };
 /// Returns nullopt unless the query filters goods by declared origins. The result does not depend on the ledger, so it
-/// discloses nothing, and also holds for an older node or file.
+/// discloses nothing, and also holds for an older file.
 std::optional<OmittedGoods> omitted_goods(const Query& query);
 
 }  // namespace kimberlite::tables

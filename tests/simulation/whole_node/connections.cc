@@ -104,9 +104,8 @@ void Connections::notify_connected(NodeId id, NodeId peer) {
   const Endpoint& other = *endpoints_[peer];
   between.known_generation[side] = between.generation;
   between.known_peer_keys[side] = other.key();
-  endpoints_[id]->connected(
-      other.key(), {"simulation", other.wall_offset_ms() - endpoints_[id]->wall_offset_ms(), other.final_height(),
-                    ledger::newest_supported_rules_version(), links_ ? links_->protocol() : net::Protocol::kPaced});
+  endpoints_[id]->connected(other.key(), {"simulation", other.wall_offset_ms() - endpoints_[id]->wall_offset_ms(),
+                                          other.final_height(), ledger::newest_supported_rules_version()});
 }
 
 void Connections::notify_disconnected(NodeId id, NodeId peer, std::uint64_t generation) {

@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "kimberlite/v1/peer.pb.h"
-#include "node/ledger/voting_set.h"
 #include "node/runtime/sync/validator_discovery.h"
 #include "tests/simulation/violation.h"
 #include "tests/simulation/whole_node/checks.h"
@@ -27,10 +26,6 @@ enum class Joiner : std::uint8_t {
 };
 constexpr std::uint64_t kJoinerKinds = 4;
 
-/// The side that behaves like release 0.4.0.
-enum class OldSide : std::uint8_t { kNeither, kPeers, kJoiner };
-constexpr std::uint64_t kOldSides = 3;
-
 constexpr std::uint64_t kJoinDraw = 1867;
 /// Far longer than a run, so that no heartbeat block ends a stall.
 constexpr std::int64_t kRareHeartbeatMs = 4 * 3'600'000;
@@ -44,56 +39,19 @@ constexpr std::uint64_t kLateEventPerMille = 250;
 constexpr std::uint64_t kBySnapshotPerMille = 400;
 constexpr std::int64_t kJoinSnapshotEveryMax = 8;
 
-// Filters the joining node's messages, so that one side behaves like release 0.4.0.
-class OldReleaseFilter final : public Interceptor {
- public:
-  OldReleaseFilter(Deployment& deployment, NodeId id, OldSide side) : deployment_(deployment), id_(id), side_(side) {}
-
-  // An old peer ignores a request for its current epoch, unless a validator sent it.
-  void send(const PublicKey& to, const FrameBytes& frame) override {
-    const auto message = parsed(frame);
-    const bool is_ignored = side_ == OldSide::kPeers && message.has_certificate_request() && !deployment_.votes(id_) &&
-                            message.certificate_request().epoch() > deployment_.epochs_ended();
-    if (!is_ignored) deployment_.connections.send(id_, to, frame);
-  }
-
-  // From a certificate beyond the next epoch, an old node learns only the sender's epoch. A request has that effect.
-  FrameBytes on_receive(const PublicKey& /*from*/, FrameBytes frame) override {
-    const Node& node = deployment_.node(id_);
-    if (side_ != OldSide::kJoiner || node.joining()) return frame;
-    const std::uint64_t epoch = parsed(frame).certificate().epoch();
-    if (epoch <= ledger::voting_set(node.state()).epoch.value + 1) return frame;
-    return finalization_request(epoch);
-  }
-
-  std::uint64_t advertised_height(std::uint64_t height) override { return height; }
-
-  static FrameBytes finalization_request(std::uint64_t epoch) {
-    v1::PeerMessage message;
-    message.mutable_certificate_request()->set_epoch(epoch);
-    message.mutable_certificate_request()->set_finalization_only(true);
-    return std::make_shared<const std::string>(message.SerializeAsString());
-  }
-
- private:
-  static v1::PeerMessage parsed(const FrameBytes& frame) {
-    v1::PeerMessage message;
-    message.ParseFromString(*frame);
-    return message;
-  }
-
-  Deployment& deployment_;
-  NodeId id_;
-  OldSide side_;
-};
+FrameBytes finalization_request(std::uint64_t epoch) {
+  v1::PeerMessage message;
+  message.mutable_certificate_request()->set_epoch(epoch);
+  message.mutable_certificate_request()->set_finalization_only(true);
+  return std::make_shared<const std::string>(message.SerializeAsString());
+}
 
 class IdleJoin {
  public:
-  // Any kJoinerKinds * kOldSides consecutive seeds cover all combinations.
+  // Any kJoinerKinds consecutive seeds cover all kinds of node.
   explicit IdleJoin(std::uint64_t seed)
       : random_(simulation::mix(seed, kJoinDraw)),
         kind_(static_cast<Joiner>(seed % kJoinerKinds)),
-        old_side_(static_cast<OldSide>(seed % kOldSides)),
         deployment_(draw_options(seed), {}),
         id_(static_cast<NodeId>(random_.below(deployment_.size()))),
         node_(deployment_.node(id_)) {}
@@ -214,7 +172,6 @@ class IdleJoin {
     }
     if (random_.chance(kLateEventPerMille))
       world.after(random_.between(0, kLateLinkMsMax), [this] { deployment_.submit_certificate(); });
-    node_.set_interceptor(std::make_unique<OldReleaseFilter>(deployment_, id_, old_side_));
     node_.sync_by_snapshot(is_snapshot_offered);
     node_.start();
   }
@@ -232,7 +189,7 @@ class IdleJoin {
   void check_rate_limit() {
     constexpr std::uint64_t kRequests = 50;
     const std::uint64_t before = deployment_.world.packets_sent();
-    const FrameBytes request = OldReleaseFilter::finalization_request(deployment_.epochs_ended() + 1);
+    const FrameBytes request = finalization_request(deployment_.epochs_ended() + 1);
     for (std::uint64_t sent = 0; sent < kRequests; ++sent)
       deployment_.connections.send(id_, deployment_.node(other(0)).key(), request);
     deployment_.run_for(kBecomeIdleMs);
@@ -255,7 +212,6 @@ class IdleJoin {
 
   simulation::Random random_;
   Joiner kind_;
-  OldSide old_side_;
   Deployment deployment_;
   NodeId id_;
   Node& node_;
@@ -264,8 +220,9 @@ class IdleJoin {
 }  // namespace
 
 bool check_idle_join(std::uint64_t first_seed) {
-  constexpr std::uint64_t kFullRunRounds = 20;
-  const std::uint64_t seeds = kJoinerKinds * kOldSides * (test::is_full_run() ? kFullRunRounds : 2);
+  constexpr std::uint64_t kRounds = 6;
+  constexpr std::uint64_t kFullRunRounds = 60;
+  const std::uint64_t seeds = kJoinerKinds * (test::is_full_run() ? kFullRunRounds : kRounds);
   bool good = true;
   for (std::uint64_t seed = first_seed; seed < first_seed + seeds; ++seed) {
     try {

@@ -38,8 +38,6 @@ class LimitedLinks {
   /// Like net::PeerNetwork::backlog().
   [[nodiscard]] std::size_t backlog(NodeId from, NodeId to, net::Priority priority) const;
 
-  [[nodiscard]] net::Protocol protocol() const { return options_.protocol; }
-
  private:
   /// One direction of a connection.
   struct Stream {

@@ -6,12 +6,13 @@
 #include <string>
 
 #include "node/runtime/peers/codec.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::runtime {
 
 using consensus::ValidatorIndex;
 
-CoreHarness::CoreHarness(std::uint64_t undecided_bytes_max, bool leader_connects, std::uint32_t peer_rules)
+CoreHarness::CoreHarness(std::uint64_t undecided_bytes_max, bool leader_connects, bool peers_send_status)
     : order_(network_.genesis().chain_id, validators().size()), self_(order_.leader(View{2})) {
   for (const Validator& validator : validators().all())
     keys_.push_back(*read_key_file(network_.configuration(validator.participant).key_file));
@@ -51,10 +52,11 @@ CoreHarness::CoreHarness(std::uint64_t undecided_bytes_max, bool leader_connects
   for (ValidatorIndex peer = 0; peer < keys_.size(); ++peer) {
     if (peer == self_ || (!leader_connects && peer == leader(View{1}))) continue;
     core().peer_connected(*process_->network().index_of(keys_[peer].public_key()),
-                          {.software = "test", .rules = peer_rules});
+                          {.software = "test", .rules = kNewestRulesVersion});
     settle();
+    if (peers_send_status) send_voting_status_from(peer);
   }
-  EXPECT_EQ(core().status().votes, peer_rules != kNewestRulesVersion);
+  EXPECT_EQ(core().status().votes, peers_send_status);
 }
 
 ValidatorIndex CoreHarness::bystander() const {
@@ -73,6 +75,12 @@ void CoreHarness::send_from(ValidatorIndex peer, const v1::PeerMessage& message)
   settle();
 }
 
+void CoreHarness::send_voting_status_from(ValidatorIndex peer) {
+  v1::PeerMessage message;
+  message.mutable_standing()->set_votes(true);
+  send_from(peer, message);
+}
+
 std::optional<ledger::Refusal> CoreHarness::submit(const EnvelopePtr& envelope) {
   const auto refusal = std::make_shared<std::optional<ledger::Refusal>>();
   core().submit(envelope, NodeClock::now() + std::chrono::hours(1), [refusal](const SubmitResult& result) {
@@ -87,10 +95,10 @@ void CoreHarness::disconnect(ValidatorIndex peer) {
                            {Reason::UNAVAILABLE, "", "closed"});
 }
 
-void CoreHarness::reconnect(ValidatorIndex peer, net::Protocol protocol) {
+void CoreHarness::reconnect(ValidatorIndex peer) {
   disconnect(peer);
   core().peer_connected(*process_->network().index_of(keys_[peer].public_key()),
-                        {.software = "test", .rules = kNewestRulesVersion, .protocol = protocol});
+                        {.software = "test", .rules = kNewestRulesVersion});
   settle();
 }
 

@@ -53,10 +53,10 @@ class CoreHarness {
   static constexpr std::int64_t kDeltaMs = 1'000;
 
   /// Starts the node as a voting validator at genesis, in view 1, which another validator leads. If `leader_connects`
-  /// is false, that validator never connects. If `peer_rules` is the newest version, the node votes only after the test
-  /// has sent their voting status.
+  /// is false, that validator never connects. If `peers_send_status` is false, the node votes only after the test has
+  /// sent the peers' voting status.
   explicit CoreHarness(std::uint64_t undecided_bytes_max = kUndecidedBytesMax, bool leader_connects = true,
-                       std::uint32_t peer_rules = kFirstRulesVersion);
+                       bool peers_send_status = true);
 
   [[nodiscard]] Core& core() { return process_->core(); }
   [[nodiscard]] TestNetwork& network() { return network_; }
@@ -67,11 +67,13 @@ class CoreHarness {
 
   /// Delivers a message from a peer, and runs the node until it is idle.
   void send_from(consensus::ValidatorIndex peer, const v1::PeerMessage& message);
+  /// Delivers the message with which a voting peer ends its first messages on a connection.
+  void send_voting_status_from(consensus::ValidatorIndex peer);
   /// Submits a client's envelope, and runs the node until it is idle. Returns the rejection, if there is one at once.
   std::optional<ledger::Refusal> submit(const EnvelopePtr& envelope);
   void disconnect(consensus::ValidatorIndex peer);
   /// Replaces the connection to a peer.
-  void reconnect(consensus::ValidatorIndex peer, net::Protocol protocol);
+  void reconnect(consensus::ValidatorIndex peer);
   /// Replaces the connection to a peer with one from a new key of its participant, which reports `height` and sends a
   /// message of `epoch`.
   void reconnect_with_new_key(consensus::ValidatorIndex peer, Height height, Epoch epoch);

@@ -274,12 +274,6 @@ TEST(OfflineValidators, OneThatNeverConnectedIsSkippedOnceAQuorumHasBeenConnecte
   EXPECT_EQ(harness.core().status().replica.skipped, std::vector{harness.leader(View{1})});
 }
 
-v1::PeerMessage status_of_voting_peer() {
-  v1::PeerMessage message;
-  message.mutable_standing()->set_votes(true);
-  return message;
-}
-
 v1::PeerMessage first_nullify_vote(const CoreHarness& harness, consensus::ValidatorIndex by) {
   v1::PeerMessage message;
   encode(harness.vote(VoteKind::kNullify, View{1}, {}, by), *message.mutable_vote()->mutable_vote());
@@ -287,22 +281,22 @@ v1::PeerMessage first_nullify_vote(const CoreHarness& harness, consensus::Valida
 }
 
 TEST(FirstVote, WaitsForTheStatusOfAQuorum) {
-  CoreHarness harness(kUndecidedBytesMax, true, kNewestRulesVersion);
-  harness.send_from(harness.bystander(), status_of_voting_peer());
-  harness.send_from(harness.bystander(), status_of_voting_peer());
-  harness.reconnect(harness.leader(View{1}), net::Protocol::kWholeFrames);  // as its validator discovery does
+  CoreHarness harness(kUndecidedBytesMax, true, false);
+  harness.send_voting_status_from(harness.bystander());
+  harness.send_voting_status_from(harness.bystander());
+  harness.reconnect(harness.leader(View{1}));  // as its validator discovery does
   EXPECT_FALSE(harness.core().status().votes);
-  harness.send_from(harness.leader(View{1}), status_of_voting_peer());
+  harness.send_voting_status_from(harness.leader(View{1}));
   EXPECT_TRUE(harness.core().status().votes);
 }
 
 TEST(FirstVote, ASlowEchoPreventsAConflictingVote) {
-  CoreHarness harness(kUndecidedBytesMax, true, kNewestRulesVersion);
-  harness.send_from(harness.leader(View{1}), status_of_voting_peer());
+  CoreHarness harness(kUndecidedBytesMax, true, false);
+  harness.send_voting_status_from(harness.leader(View{1}));
   harness.send_from(harness.leader(View{1}), harness.proposal(header(harness), {}));
   harness.advance(10 * CoreHarness::kDeltaMs);
   harness.send_from(harness.bystander(), first_nullify_vote(harness, harness.self()));
-  harness.send_from(harness.bystander(), status_of_voting_peer());
+  harness.send_voting_status_from(harness.bystander());
   EXPECT_TRUE(harness.core().status().role.contains("JOURNAL_ROLLED_BACK"));
   EXPECT_FALSE(harness.last_sent(v1::PeerMessage::kVote));
 }
@@ -311,7 +305,7 @@ TEST(FirstVote, ANodeSendsItsStatusAfterTheEcho) {
   CoreHarness harness;
   const auto peer = harness.bystander();
   harness.send_from(peer, first_nullify_vote(harness, peer));
-  harness.reconnect(peer, net::Protocol::kPaced);
+  harness.reconnect(peer);
   const auto votes = harness.sent_to(peer, v1::PeerMessage::kVote);
   ASSERT_FALSE(votes.empty());
   EXPECT_EQ(votes.back().vote().vote().validator(), peer);

@@ -145,7 +145,7 @@ TEST_F(GossipTest, AnOutageDoesNotReleaseTheBacklog) {
   node_.advance(kDeltaMs / 2);
   EXPECT_GE(received_by(third_).size(), kPendingWithoutQuorumMax);
   EXPECT_LT(received_by(third_).size(), 50U);
-  node_.reconnect(bystander_, net::Protocol::kPaced);
+  node_.reconnect(bystander_);
   node_.advance(kDeltaMs / 2);
   EXPECT_EQ(received_by(third_).size(), 100U);
 }
@@ -162,15 +162,10 @@ TEST_F(GossipTest, ALateLeaderIsOfferedIds) {
 TEST_F(GossipTest, ANewConnectionGetsOwnEnvelopesAndAnOfferOfOthers) {
   import(1);
   gossip_from(third_, next_of("EC"));
-  node_.reconnect(bystander_, net::Protocol::kPaced);
+  node_.reconnect(bystander_);
   node_.advance(kGossipIntervalMs);
   EXPECT_EQ(received_by(bystander_).size(), 2U);
   EXPECT_EQ(node_.sent_to(bystander_, v1::PeerMessage::kEnvelopeOffer).at(0).envelope_offer().ids_size(), 1);
-  // An older release would close the connection on an offer.
-  node_.reconnect(bystander_, net::Protocol::kWholeFrames);
-  node_.advance(kGossipIntervalMs);
-  EXPECT_EQ(received_by(bystander_).size(), 4U);
-  EXPECT_EQ(node_.sent_to(bystander_, v1::PeerMessage::kEnvelopeOffer).size(), 1U);
 }
 
 TEST_F(GossipTest, FollowsOneOfferAtATime) {
