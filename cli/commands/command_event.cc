@@ -175,6 +175,7 @@ void add_option(CLI::App& command, const EventOption& option, EventArguments& ar
   CLI::Option* added = nullptr;
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_BOOL) {
     added = command.add_flag(names, arguments.switches[option.flag], help);
+    added->each([&arguments, flag = option.flag](const std::string&) { arguments.given_switches.insert(flag); });
   } else if (field.is_repeated()) {
     added = command.add_option(names, arguments.lists[option.flag], help)->expected(1)->take_all();
     if (field.message_type() == nullptr) added->delimiter(',');
@@ -412,7 +413,7 @@ void add_clear_option(CLI::App& command, const EventVerb& verb, EventArguments& 
   for (const EventOption& option : verb.options) {
     const v1::FieldOption& field = field_option(*option.field);
     const bool is_detail = field.optional() && (field.asked() || field.default_() != v1::FieldOption::NOTHING);
-    // The form --flag=false would count as not given, and so keep the flag set.
+    // Released programs get a usage error for --flag=false here, so only --clear removes such a flag.
     if (is_kept_flag(verb, option)) command.get_option(option.flag)->disable_flag_override();
     if ((is_detail && shape_of(*option.field) != Shape::kDate) || option.flag == "--with-receipt" ||
         is_kept_flag(verb, option))

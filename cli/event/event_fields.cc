@@ -60,7 +60,8 @@ Result<void> add_cleared_fields(const EventVerb& verb, const EventArguments& arg
     if (std::ranges::count(arguments.cleared, option.flag.substr(2)) == 0) continue;
     json::value empty = option.field->is_repeated() ? json::value(json::array()) : json::value("");
     if (option.field->cpp_type() == FieldDescriptor::CPPTYPE_BOOL) empty = false;
-    if (!fields.emplace(json_name(*option.field), std::move(empty)).second)
+    const json::value& stated = fields.emplace(json_name(*option.field), empty).first->value();
+    if (stated != empty)
       return fail(Reason::BAD_REQUEST, option.flag, "this detail is both given and cleared", "Omit one of the two.");
   }
   if (verb.event->name == "correct.trader" && !fields.contains("importer_trader"))
@@ -123,7 +124,8 @@ Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arg
   TRY(put(*verb.first, arguments.first));
   for (const EventOption& option : verb.options) {
     if (const auto flag = arguments.switches.find(option.flag); flag != arguments.switches.end()) {
-      if (flag->second) fields[json_name(*option.field)] = true;
+      // An explicit false is a statement, which no default may replace.
+      if (arguments.given_switches.contains(option.flag)) fields[json_name(*option.field)] = flag->second;
     } else if (const auto text = arguments.texts.find(option.flag); text != arguments.texts.end()) {
       TRY(put(*option.field, text->second));
     } else {

@@ -43,6 +43,7 @@ struct EventArguments {
   std::map<std::string, std::string> texts;               ///< single-valued options, by flag
   std::map<std::string, std::vector<std::string>> lists;  ///< repeated options, by flag
   std::map<std::string, bool> switches;                   ///< boolean options, by flag
+  std::set<std::string> given_switches;                   ///< the switches that were given, also as --flag=false
   std::string raw;                                        ///< for `send`: the whole event as JSON
   bool seals_broken = false;                              ///< --seals-broken
   bool yes = false;                                       ///< --yes

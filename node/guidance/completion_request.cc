@@ -70,13 +70,17 @@ v1::Event event_without_prices(const EventContent& event) {
   return make_event(*message);
 }
 
-/// Adds the fields that the user cleared in a correction, which completing it again would otherwise restore.
+/// Adds the flags that the user set to false, and the fields that the user cleared in a correction. A client that is
+/// given the event would otherwise fill them in.
 json::object with_cleared_fields(json::object event, const json::object& typed) {
-  if (const std::string action = text_at(event, "action"); !is_correct_event(action) && action != "ban.amend")
-    return event;
-  for (const auto& [name, value] : typed)
-    if (json_text(value).empty() || value == json::value(false) || (name == "corrections" && value == json::value(0)))
-      event.emplace(name, value);
+  const std::string action = text_at(event, "action");
+  const bool is_amendment = is_correct_event(action) || action == "ban.amend";
+  // A row's plan can replace its event with one that has other fields.
+  if (!is_amendment && action != text_at(typed, "action")) return event;
+  for (const auto& [name, value] : typed) {
+    const bool is_cleared = json_text(value).empty() || (name == "corrections" && value == json::value(0));
+    if (value == json::value(false) || (is_amendment && is_cleared)) event.emplace(name, value);
+  }
   return event;
 }
 

@@ -285,6 +285,9 @@ TEST_F(Guidance, EveryInterfaceGivesTheSameWarnings) {
     const auto checked = run_cli_checked(network_, {"--json", "import", "--check", file_of(event, party).string()});
     EXPECT_EQ(names(json::parse(checked.output).at("doubts")), warnings) << checked.output;
   }
+  const json::object broken_seals = changed(acknowledgement, {{"seals_intact", false}});
+  EXPECT_FALSE(completed(network_, "IN", {broken_seals}).at(0).at("event").at("seals_intact").as_bool())
+      << "without the key, `send` would leave the seals unreported";
   const auto imported = run_cli_checked(network_, {"--json", "import", file_of(cases[1].event, "BW").string()});
   EXPECT_EQ(names(json::parse(imported.output).at("doubts")), cases[1].warnings) << imported.output;
   const auto report = run_cli_checked(network_, {"import", "--check", file_of(cases[2].event, "BW").string()});
