@@ -3,11 +3,13 @@
 #include <boost/json.hpp>
 #include <functional>
 #include <string>
+#include <utility>
 
 #include "cli/event/corrections/correction_text.h"
 #include "cli/event/key_review.h"
 #include "cli/terminal/colour.h"
 #include "node/guidance/corrections/review.h"
+#include "node/guidance/warnings/membership_warnings.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
@@ -54,6 +56,15 @@ ExitCode print_repeated_correction(const Context& context, const EventSubmission
   return ExitCode::kOk;
 }
 
+/// Returns the texts for the JSON key "warnings". Released programs look for a missing proof of possession either there
+/// or under "doubts", so both keys list it.
+json::array listed_warnings(const EventSubmission& submission) {
+  json::array texts(submission.safety_warnings().begin(), submission.safety_warnings().end());
+  for (const guidance::EventWarning& warning : submission.advice().warnings)
+    if (warning.name == guidance::kNoProof) texts.emplace_back(warning.text);
+  return texts;
+}
+
 /// Prints whether the ledger accepted or refused the event, and returns the exit code. `more` has further members for
 /// the JSON output.
 ExitCode print_submission_result(const Context& context, EventSubmission& submission, const Verdict& verdict,
@@ -70,8 +81,7 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
     guidance::add_to_json(submission.advice(), object);
     if (const auto& allocation = submission.allocation()) object["allocation"] = guidance::to_json(*allocation);
     if (submission.plaintext()) object["plaintext"] = event_to_json(*submission.plaintext());
-    if (const auto& warnings = submission.safety_warnings(); !warnings.empty())
-      object["warnings"] = json::array(warnings.begin(), warnings.end());
+    if (json::array warnings = listed_warnings(submission); !warnings.empty()) object["warnings"] = std::move(warnings);
     if (verdict.refusal) {
       object["reason"] = verdict.refusal->reason;
       object["field"] = verdict.refusal->field;

@@ -49,7 +49,7 @@ void warn_of_unproven_root_key(const StateReader& state, const v1::RollApply& ap
       !is_in_force(state, RulesFeature::kEveryKeyProvesPossession))
     return;
   warnings.push_back(
-      {"no_proof",
+      {kNoProof,
        {},
        "The root key has no proof of possession, so the application only names it, and a new applicant "
        "cannot sign or read with it. Have the applicant run `kimberlite keys prove`, and add the proof."});

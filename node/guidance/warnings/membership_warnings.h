@@ -11,6 +11,9 @@
 
 namespace kimberlite::guidance {
 
+/// The name of the warning that an applicant's root key has no proof of possession.
+inline constexpr std::string_view kNoProof = "no_proof";
+
 /// Returns a participant other than `participant` whose node has the peer address `address`, however it is spelled, or
 /// "" if there is none. REQUIRES: the genesis state is applied.
 std::string other_user_of_address(const StateReader& state, std::string_view participant, std::string_view address);
