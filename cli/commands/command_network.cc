@@ -136,11 +136,7 @@ ExitCode make_network(const Context& context, const NewOptions& options, Unstate
       context.err << "warning: " << warning << '\n';
   for (const std::string& warning : viewing_key_warnings(*network->genesis.genesis))
     context.err << "warning: " << warning << '\n';
-  constexpr std::uint32_t kPorts = 300;  // width of the port range that a network uses
-  if (*port + kPorts > kOutgoingPortsFrom)
-    context.err << "warning: the system uses ports from " << kOutgoingPortsFrom
-                << " upwards for outgoing connections, so a node may find its port in use. Choose a lower --base-port "
-                   "to avoid this.\n";
+  warn_about_outgoing_ports(*port, context.err);
   print_network(context, *network, options);
   return ExitCode::kOk;
 }
@@ -169,10 +165,7 @@ CLI::App* add_create_command(CLI::App& network, Context& context, const std::str
   make->add_option("--out", options->out, "Folder for the network's files; it must be new or empty")
       ->required()
       ->type_name("DIR");
-  make->add_option("--base-port", options->base_port,
-                   "First port number. Node i uses BASE+i for peers, BASE+100+i for gRPC and BASE+200+i for HTTP "
-                   "(default: the first free range from 7100)")
-      ->check(CLI::Range(1, 65535));
+  add_base_port_option(*make, options->base_port);
   if (unstated == UnstatedRules::kNewest) {
     make->add_option("--rules", options->rules,
                      "Rules version under which the network starts (default: the template's, or else the newest)");
@@ -191,6 +184,14 @@ CLI::App* add_create_command(CLI::App& network, Context& context, const std::str
 }
 
 }  // namespace
+
+void add_base_port_option(CLI::App& command, std::optional<std::uint16_t>& base_port) {
+  command
+      .add_option("--base-port", base_port,
+                  "First port number. Node i uses BASE+i for peers, BASE+100+i for gRPC and BASE+200+i for HTTP "
+                  "(default: the first free range from 7100)")
+      ->check(CLI::Range(1, 65535));
+}
 
 void add_network_commands(CLI::App& app, Context& context) {
   auto* network =

@@ -53,6 +53,7 @@ bool wait_for_stop_signal(const sigset_t& signals) {
 struct SandboxOptions {
   std::string out = "kimberlite-sandbox";
   std::optional<std::uint32_t> rules;
+  std::optional<std::uint16_t> base_port;
   bool unconnected = false;
   bool confidential = false;
   bool sample = false;
@@ -87,6 +88,20 @@ Result<void> check_sandbox_is_confidential(const GlobalOptions& home) {
               "Omit --confidential to resume it, or choose another folder with --out.");
 }
 
+/// Fails if the existing sandbox in `home` was created with another base port. It cannot move, because the nodes' peer
+/// addresses are part of the genesis document.
+Result<void> check_sandbox_base_port(const GlobalOptions& home, std::uint16_t base_port) {
+  TRY_ASSIGN(const auto document, load_home_genesis(home));
+  const auto& participants = document.genesis->participants();
+  const auto first = std::ranges::find_if(participants, [](const auto& one) { return !one.node_address().empty(); });
+  if (first == participants.end()) return {};
+  const std::string existing = first->node_address().substr(first->node_address().rfind(':') + 1);
+  if (existing == std::to_string(base_port)) return {};
+  return fail(Reason::BAD_REQUEST, "--base-port",
+              "the sandbox in " + home.home + " was created with base port " + existing +
+                  ", and keeps its ports. Omit --base-port to resume it, or choose another folder with --out.");
+}
+
 bool sandbox_has_sample(const std::filesystem::path& folder) {
   std::error_code status;
   return std::filesystem::exists(sample_folder(folder), status);
@@ -107,6 +122,7 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const San
     GlobalOptions options;
     options.home = folder.string();
     if (sandbox.rules) TRY(check_sandbox_rules(options, *sandbox.rules));
+    if (sandbox.base_port) TRY(check_sandbox_base_port(options, *sandbox.base_port));
     if (sandbox.unconnected) TRY(check_sandbox_lists_unconnected(options));
     if (sandbox.confidential) TRY(check_sandbox_is_confidential(options));
     if (sandbox.sample && !sandbox_has_sample(folder))
@@ -119,7 +135,7 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const San
   if (!sandbox.released_default) TRY(choose_rules_version(wanted, sandbox.rules));
   if (sandbox.sample) TRY(check_rules_allow_sample(starting_rules_version(*wanted.genesis)));
   if (sandbox.confidential) TRY(require_confidential_values(wanted));
-  TRY_ASSIGN(const auto port, free_base_port(kSandboxNodes));
+  TRY_ASSIGN(const auto port, sandbox.base_port ? *sandbox.base_port : free_base_port(kSandboxNodes));
   TRY_ASSIGN(auto made, write_network(wanted, folder, port));
   if (sandbox.sample) TRY(make_folder(sample_folder(folder)));
   return std::move(made.client);
@@ -193,6 +209,7 @@ ExitCode run_sandbox(const Context& context, const SandboxOptions& options, cons
     pthread_sigmask(SIG_UNBLOCK, &signals, nullptr);
     return context.report(config.error(), ExitCode::kUsage);
   }
+  if (options.base_port) warn_about_outgoing_ports(*options.base_port, context.err);
   NodeProcesses processes;
   for (const NodeAddress& node : config->nodes)
     if (const auto started = processes.start(node.name, folder / "nodes" / node.name); !started)
@@ -227,6 +244,7 @@ void add_sandbox_command(CLI::App& app, Context& context, const RunCommand& run)
                    "Folder for the sandbox's keys and data; an existing sandbox in it is resumed")
       ->type_name("DIR")
       ->capture_default_str();
+  add_base_port_option(*start, options->base_port);
   start->add_option("--rules", options->rules, "Rules version under which a new sandbox starts (default: the newest)");
   start->add_flag("--unconnected", options->unconnected,
                   "In a new sandbox, list all other participants of the Kimberley Process as not connected");

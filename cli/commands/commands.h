@@ -2,7 +2,9 @@
 // REQUIRES: `app` and `context` outlive parsing and the chosen action.
 #pragma once
 
+#include <cstdint>
 #include <functional>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -22,6 +24,8 @@ struct KeyReviewArguments;
 void add_key_commands(CLI::App& app, Context& context);
 /// Adds `network create`.
 void add_network_commands(CLI::App& app, Context& context);
+/// Adds the option --base-port, which `network create` shares with `sandbox start`.
+void add_base_port_option(CLI::App& command, std::optional<std::uint16_t>& base_port);
 /// Adds `offer`, `network gather` and `network check`. Call it after add_network_commands.
 void add_founding_commands(CLI::App& app, Context& context);
 /// Adds `network recovery`. Call it after add_network_commands.

@@ -2,6 +2,7 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <ostream>
 #include <string>
 
 #include "cli/network/network_writer.h"
@@ -10,6 +11,8 @@ namespace kimberlite::cli {
 namespace {
 
 constexpr std::uint32_t kPortMax = 65'535;
+/// The width of the range of ports that a network uses.
+constexpr std::uint16_t kPortsPerNetwork = 300;
 
 Result<void> check_port(std::uint32_t port) {
   if (port > kPortMax) {
@@ -47,13 +50,19 @@ Result<void> check_ports(std::size_t nodes, std::uint16_t base_port) {
 
 Result<std::uint16_t> free_base_port(std::size_t nodes) {
   constexpr std::uint16_t kFirst = 7100;
-  constexpr std::uint16_t kStep = 300;
   Result<void> free;
-  for (std::uint16_t base = kFirst; base + kStep <= kOutgoingPortsFrom; base += kStep) {
+  for (std::uint16_t base = kFirst; base + kPortsPerNetwork <= kOutgoingPortsFrom; base += kPortsPerNetwork) {
     free = check_ports(nodes, base);
     if (free) return base;
   }
   return std::unexpected(free.error());
+}
+
+void warn_about_outgoing_ports(std::uint16_t base_port, std::ostream& err) {
+  if (base_port + kPortsPerNetwork <= kOutgoingPortsFrom) return;
+  err << "warning: the system uses ports from " << kOutgoingPortsFrom
+      << " upwards for outgoing connections, so a node may find its port in use. Choose a lower --base-port "
+         "to avoid this.\n";
 }
 
 }  // namespace kimberlite::cli

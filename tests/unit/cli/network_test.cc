@@ -4,7 +4,6 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
-#include <unistd.h>
 
 #include <fstream>
 #include <sstream>
@@ -25,15 +24,10 @@
 namespace kimberlite::cli {
 namespace {
 
-/// Writes a network, trying different base ports until one is free.
+/// Writes a network on reserved ports. Checking a port occupies it briefly, which could stop another test's node.
 Result<NewNetwork> write_somewhere(const NetworkTemplate& wanted, const std::filesystem::path& folder) {
-  Result<NewNetwork> network = fail(Reason::BAD_REQUEST, "", "");
-  for (int attempt = 0; attempt < 50 && !network; ++attempt) {
-    const int base = 20'000 + (static_cast<int>(getpid()) * 7 + attempt * 311) % 10'000;
-    network = write_network(wanted, folder, static_cast<std::uint16_t>(base));
-    if (!network && network.error().field != "--base-port") break;
-  }
-  return network;
+  const test::PortRange ports;
+  return write_network(wanted, folder, ports.first());
 }
 
 TEST(NetworkNew, WritesAWholeNetwork) {
@@ -153,6 +147,35 @@ TEST(Sandbox, RefusesToResumeUnderAnotherRulesVersion) {
   std::ostringstream printed;
   EXPECT_EQ(run({"sandbox", "start", "--rules", "3", "--out", out.string()}, printed, printed), ExitCode::kUsage);
   EXPECT_THAT(printed.str(), testing::HasSubstr("was created under rules version 2. Omit --rules"));
+}
+
+/// Returns the output of `sandbox start`, which must refuse `base_port`.
+std::string sandbox_port_refusal(const std::filesystem::path& out, int base_port) {
+  std::ostringstream printed;
+  EXPECT_EQ(
+      run({"sandbox", "start", "--base-port", std::to_string(base_port), "--out", out.string()}, printed, printed),
+      ExitCode::kUsage);
+  return printed.str();
+}
+
+TEST(Sandbox, RefusesToResumeOnOtherPorts) {
+  const TemporaryFolder folder;
+  const test::PortRange ports;
+  const auto out = folder.path() / "net";
+  ASSERT_TRUE(write_network(simple_network(4, "wall"), out, ports.first()));
+  EXPECT_THAT(sandbox_port_refusal(out, ports.first() + 1),
+              testing::HasSubstr("was created with base port " + std::to_string(ports.first())));
+}
+
+TEST(Sandbox, RefusesAnUnusableBasePortAndLeavesNoFolder) {
+  const TemporaryFolder folder;
+  const test::PortRange ports;
+  const auto out = folder.path() / "net";
+  const int occupied = ports.first() + test::PortRange::kCount;  // The range's marker listens here.
+  EXPECT_THAT(sandbox_port_refusal(out, occupied), testing::HasSubstr(std::to_string(occupied) + " is not available"));
+  for (const int out_of_range : {0, 65'536})
+    EXPECT_THAT(sandbox_port_refusal(out, out_of_range), testing::HasSubstr("--base-port"));
+  EXPECT_FALSE(std::filesystem::exists(out));
 }
 
 TEST(GenesisReview, WarnsOnlyAboutAnOldRulesVersion) {
