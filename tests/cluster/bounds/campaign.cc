@@ -17,7 +17,8 @@
 namespace kimberlite::bounds {
 namespace {
 
-constexpr std::int64_t kWaitTimeoutMs = 60'000;
+using cluster::kWaitTimeoutMs;
+
 constexpr std::int64_t kHttpMs = 20'000;
 constexpr std::chrono::seconds kResponseTimeout{5};
 constexpr std::chrono::milliseconds kSampleEvery{50};

@@ -19,8 +19,6 @@
 
 namespace kimberlite::cluster {
 
-/// Timeout for anything that a test expects to happen eventually.
-inline constexpr std::int64_t kWaitTimeoutMs = 90'000;
 inline constexpr std::int64_t kHttpMs = 30'000;
 
 /// Four participants, of which only BW runs a node. It is for tests whose subject does not involve a second node, and

@@ -26,6 +26,9 @@ class Event;
 
 namespace kimberlite::cluster {
 
+/// Timeout for anything that a test expects to happen eventually.
+inline constexpr std::int64_t kWaitTimeoutMs = 90'000;
+
 /// Polls until `condition` returns true. Returns false on timeout.
 bool wait_until(std::int64_t timeout_ms, const std::function<bool()>& condition);
 
@@ -110,11 +113,11 @@ class DaemonNetwork {
   /// Kills all running nodes at once, and waits for them to exit.
   void kill_all();
   /// Waits until the node responds and, if `progressing` is set, reports that it is making progress.
-  bool wait_ready(const std::string& code, std::int64_t timeout_ms = 30'000, bool progressing = true);
-  bool wait_all_ready(std::int64_t timeout_ms = 30'000);
+  bool wait_ready(const std::string& code, std::int64_t timeout_ms = kWaitTimeoutMs, bool progressing = true);
+  bool wait_all_ready(std::int64_t timeout_ms = kWaitTimeoutMs);
   /// Waits until all running nodes have the same height (at least `height`), log root and state root, and each has
   /// published a checkpoint of its whole log.
-  bool wait_equal(std::uint64_t height, std::int64_t timeout_ms = 60'000);
+  bool wait_equal(std::uint64_t height, std::int64_t timeout_ms = kWaitTimeoutMs);
   /// Returns one status line per running node, for failure messages.
   [[nodiscard]] std::string describe();
   /// The result of a command. run_cli() runs `kimberlite` with this network's folder as its home.

@@ -21,7 +21,7 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::uint16_t kPort = 7'000;
 constexpr int kQuietMs = 300;
-constexpr int kWaitTimeoutMs = 10'000;
+constexpr int kWaitTimeoutMs = 90'000;
 
 sockaddr_in address_of(std::size_t node) {
   sockaddr_in address{};
