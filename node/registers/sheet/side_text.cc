@@ -73,6 +73,13 @@ bool is_title_of_reexports(const Row& title, const Table& table) {
          std::ranges::any_of(table.names, names_sources);
 }
 
+/// Returns true for a text such as "Exports to date" in a register. It names a period, and each row still has one
+/// certificate's own figures. In other sheets, or beside a word for amounts, it may announce running totals.
+bool names_period_of_register(const std::string& text, SheetKind kind) {
+  return kind == SheetKind::kRegister && contains_word(Word::kCumulative, text) && !text.contains('$') &&
+         !contains_word(Word::kWeight, text) && !contains_word(Word::kAmount, text);
+}
+
 /// Returns true if the row is a note about a certificate, such as "Cancelled: BW-0002601".
 bool is_note_on_certificate(const Row& row) {
   return !has_several_texts(row) && !words_before_number(text_of_row(row)).empty();
@@ -99,6 +106,8 @@ bool SideText::review(std::uint64_t line, const std::string& text, Place place) 
   const bool may_head_rows = is_table || place == Place::kTitle || place == Place::kSection;
   if (answer == answers_.end() || answer->second == kJoin) {
     Risk risk = risk_of(text);
+    if (risk < Risk::kUnit && names_period_of_register(text, reading_.kind))
+      risk = risk_of(without_words(Word::kCumulative, text));
     if (reading_.kind == SheetKind::kWriteOffs && risk < Risk::kUnit &&
         risk_of(without_words(Word::kWriteOff, text)) == Risk::kNone)
       risk = Risk::kNone;
@@ -178,7 +187,8 @@ void SideText::separate(Table& table) {
     if (last != table.rows.rend()) last_certificate_line_ = last->line;
   }
   if ((table.sheet.size() > 1 && risk_of(table.sheet) >= Risk::kUnit) ||
-      contains_word(Word::kCumulative, table.sheet) || contains_word(Word::kException, table.sheet))
+      (contains_word(Word::kCumulative, table.sheet) && !names_period_of_register(table.sheet, reading_.kind)) ||
+      contains_word(Word::kException, table.sheet))
     review(0, table.sheet, Place::kLabel);
   for (const Row& title : table.titles)
     if (is_group_headings(title) || is_title_of_reexports(title, table))

@@ -235,6 +235,18 @@ TEST(CumulativeFigures, AreAskedAbout) {
                 HasSubstr("?? notes "));
 }
 
+TEST(CumulativeFigures, AreNotSuspectedInARegisterForTheYearToDate) {
+  const auto read_below = [](const std::string& text) {
+    return Office().read(workbook_of(text + "\nKPC No.,Carats\nBW-0000001,1"));
+  };
+  for (const std::string harmless : {"#2026 YTD", "Exports to date"})
+    EXPECT_THAT(read_below(harmless), testing::Not(HasSubstr("?"))) << harmless;
+  for (const std::string risky : {"Cumulative carats", "Detained to date", "Exports to date in AU $"})
+    EXPECT_THAT(read_below(risky), HasSubstr("?? notes ")) << risky;
+  EXPECT_THAT(Office().read(workbook_of("#2026 YTD\nFlow,Period,Carats,Value\nProduction,2026Q1,100,1")),
+              HasSubstr("?? notes "));
+}
+
 TEST(SectionsOfTrade, NameTheFlowOfTheirRows) {
   const std::string report = "[stats.trade 2026Q1 [1 10.00 500.00] [2 3.00 40.00]]\n";
   Office office;
