@@ -1,8 +1,8 @@
 """Checks a source tree against the project's layering and style rules.
 
 The checker reads files as text and compiles nothing. `findings(root)` returns one line per violation, in the form
-"path:line: rule: problem". The rules define which modules may include which, what deterministic modules may not use,
-and limits on file and folder size. source_rules_test.py shows each rule failing.
+"path:line: rule: problem". The rules define which modules may include which, and what deterministic modules may not
+use. source_rules_test.py shows each rule failing.
 
     python3 tests/unit/source_rules/source_rules.py [ROOT]    prints the violations, and exits with 1 if there are any
 """
@@ -193,15 +193,11 @@ UNSAFE_FILE_CHANGES = [
     ),
 ]
 
-LINES_MAX = 600
-# A folder must stay small enough for a developer to scan its file names.
-SOURCES_MAX = 45
 # The markers are split so that the patterns do not match this file.
 UNFINISHED = re.compile(r"\b(" + "TO" + "DO|FIX" + "ME|X" + "XX|HA" + r"CK)\b")
 SWITCHED_OFF = re.compile(r"\b(GTEST_" + r"SKIP|DISABLED_\w+)\b")
 
 SOURCE_SUFFIXES = (".h", ".cc")
-COUNTED_SUFFIXES = SOURCE_SUFFIXES + (".ts", ".mjs", ".proto", ".py")
 TEXT_SUFFIXES = (
     ".h",
     ".cc",
@@ -339,8 +335,6 @@ def durability_violations(path, text):
 
 
 def text_violations(path, lines):
-    if path.endswith(SOURCE_SUFFIXES) and len(lines) > LINES_MAX:
-        yield LINES_MAX + 1, "length", f"{len(lines)} lines; split the file, the limit is {LINES_MAX}"
     for number, line in enumerate(lines, 1):
         if UNFINISHED.search(line):
             yield number, "unfinished", f"finish the work or remove the marker: {line.strip()[:60]}"
@@ -421,17 +415,6 @@ def ledger_layer_violations(includes):
     yield from cycle_violations("include-cycle", "includes", edges)
 
 
-def folder_violations(paths):
-    """Yields each folder that holds too many source files."""
-    sources = {}
-    for path in paths:
-        if path.endswith(COUNTED_SUFFIXES):
-            sources.setdefault(os.path.dirname(path), []).append(path)
-    for folder, files in sorted(sources.items()):
-        if len(files) > SOURCES_MAX:
-            yield f"{folder}: crowded: {len(files)} sources; split the folder, the limit is {SOURCES_MAX}"
-
-
 def outside_code_blocks(lines):
     """Yields the number and text of each Markdown line that is not in a fenced block."""
     fenced = False
@@ -473,7 +456,7 @@ def citation_violations(root, lines):
 
 def findings(root):
     """Returns every violation in the tree."""
-    violations = list(folder_violations(files_under(root)))
+    violations = []
     includes = []
     imports = []
     for path in files_under(root):

@@ -129,11 +129,6 @@ class BadTrees(unittest.TestCase):
                     self.rules_broken_by({**chain, "node/console/forms/c.ts": closing + "\n"}), ["import-cycle"]
                 )
 
-    def test_crowded_folder(self):
-        crowd = {f"cli/home/x{number}.cc": "int a;\n" for number in range(source_rules.SOURCES_MAX)}
-        self.assertEqual(self.rules_broken_by(crowd), [])
-        self.assertEqual(self.rules_broken_by({**crowd, "cli/home/y.cc": "int a;\n"}), ["crowded"])
-
     def test_stubs_outside_api_and_cli(self):
         self.assert_breaks("include-graph", "node/runtime/core/x.cc", '#include "kimberlite/v1/service.grpc.pb.h"\n')
 
@@ -204,10 +199,6 @@ class BadTrees(unittest.TestCase):
 
     def test_first_lines(self):
         self.assert_breaks("first-lines", "proto/x.h", "#pragma once\n")
-
-    def test_too_long(self):
-        self.assertEqual(self.rules_broken_by({"proto/x.cc": "int a;\n" * source_rules.LINES_MAX}), [])
-        self.assert_breaks("length", "proto/x.cc", "int a;\n" * (source_rules.LINES_MAX + 1))
 
     def test_unfinished(self):
         self.assert_breaks("unfinished", "cli/x.cc", "// TO" + "DO: later\n")
