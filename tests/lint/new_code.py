@@ -1,4 +1,4 @@
-"""Selects the C++ sources to check: those that changed since the commit in baseline.txt, which passed all checks."""
+"""Selects the C++ sources to check: those changed since the commit in baseline.txt, which passed the linters."""
 
 import functools
 import pathlib
@@ -23,15 +23,22 @@ def included_by(name, folders):
     return frozenset(direct).union(*(included_by(header, folders) for header in direct))
 
 
-def changed_files(root):
-    """Returns the files that differ from the baseline, committed or not. Returns None if Git lacks the baseline."""
-    baseline = (root / BASELINE).read_text().strip()
-    changed = set()
-    for command in (["diff", "--name-only", baseline, "--"], ["ls-files", "--others", "--exclude-standard"]):
+def baseline_commit(root: pathlib.Path, baseline_file: str = BASELINE) -> str:
+    return (root / baseline_file).read_text().strip()
+
+
+def changed_files(root: pathlib.Path, baseline_file: str = BASELINE) -> set[str] | None:
+    """Returns the files that differ from the baseline, committed or not. Returns None if Git lacks the baseline.
+
+    A moved file appears under both of its names.
+    """
+    diff = ["diff", "-z", "--name-only", "--no-renames", baseline_commit(root, baseline_file), "--"]
+    changed: set[str] = set()
+    for command in (diff, ["ls-files", "-z", "--others", "--exclude-standard"]):
         result = subprocess.run(["git", *command], cwd=root, capture_output=True, text=True, check=False)
         if result.returncode != 0:
             return None
-        changed.update(result.stdout.splitlines())
+        changed.update(result.stdout.split("\0")[:-1])
     return changed
 
 

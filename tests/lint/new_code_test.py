@@ -1,11 +1,9 @@
 """Tests the selection of new code in real Git repositories."""
 
-import pathlib
-import subprocess
-import tempfile
 import unittest
 
 from new_code import BASELINE, new_sources
+from repository_case import RepositoryCase
 
 FILES = {
     ".clang-tidy": "",
@@ -18,28 +16,13 @@ FILES = {
 SOURCES = {"node/outer.cc", "node/other.cc", "tests/inner_test.cc"}
 
 
-class NewCode(unittest.TestCase):
+class NewCode(RepositoryCase):
     def setUp(self):
-        self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.git("init")
+        super().setUp()
         for name, text in FILES.items():
             self.append(name, text)
         self.commit()
         self.append(BASELINE, self.git("rev-parse", "HEAD"))
-
-    def git(self, *arguments):
-        settings = ["-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"]
-        command = ["git", *settings, *arguments]
-        return subprocess.run(command, cwd=self.root, capture_output=True, text=True, check=True).stdout
-
-    def commit(self):
-        self.git("add", "--all")
-        self.git("commit", "--message=Change files")
-
-    def append(self, name, text="// changed\n"):
-        (self.root / name).parent.mkdir(parents=True, exist_ok=True)
-        with open(self.root / name, "a", encoding="utf-8") as file:
-            file.write(text)
 
     def selected(self):
         sources = {str(file.relative_to(self.root)) for file in self.root.rglob("*.cc")}
