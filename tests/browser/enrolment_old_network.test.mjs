@@ -83,12 +83,15 @@ test('without a trader registry, even a first key needs two officers', async () 
 });
 
 test('correcting an address ends the failing e-mail, the old link and its key, and offers a new link', async () => {
-  // A link goes to the company's address if the node keeps no people, like one of release 0.4.0.
+  // A link goes to the company's address if its invitation names no person, like those that release 0.4.0 stored.
   await officer.run(() => {
     const fetchReally = fetch;
-    window.fetch = (path, options) => fetchReally(path.replace('/office/people', '/office/unknown'), options);
+    const withoutPerson = (options) =>
+        ({...options, body: JSON.stringify({...JSON.parse(options.body), person: undefined})});
+    window.fetch = (path, options) =>
+        fetchReally(path, path === '/v1/office/invitations' && options.body ? withoutPerson(options) : options);
   });
-  const {link, trader} = await invite(officer, node, {name: 'Mistyped Stones LLC', email: 'typo@example.org'}, {});
+  const {link, trader} = await invite(officer, node, {name: 'Mistyped Stones LLC', email: 'typo@example.org'});
   await until('the page reports the failure', async () => (await officer.text()).includes('is not getting through'));
   await officer.see('Send this link to Mistyped Stones LLC');
   const correctTo = async (email) => {
@@ -101,6 +104,7 @@ test('correcting an address ends the failing e-mail, the old link and its key, a
   await correctTo('stranger@example.net');
   assert.doesNotMatch(await officer.text(), /is not getting through|Enrolment link/);
   await officer.click('#notice button');
+  await officer.type('.step [name=person_name]', 'Person A');
   await officer.press('Create link');
   await officer.see('This link is being e-mailed to Mistyped Stones LLC');
   const second = await shownLink(officer, node);

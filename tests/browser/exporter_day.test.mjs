@@ -511,18 +511,6 @@ test('a replacement gets the next number, and is named in its history and on the
   assert.doesNotMatch(await phone.text(), /Only printed copies/);
 });
 
-test('a node that keeps no attachments is offered none, and no inspection', async (context) => {
-  const {intercept} = proxy;
-  context.after(() => proxy.intercept = intercept);
-  const unknown = JSON.stringify({reason: 'NOT_FOUND', field: 'path', message: 'this path does not exist'});
-  proxy.intercept = (path, _, __, response) => path.includes('/attachment') && response.writeHead(404).end(unknown);
-  await open(phone, 'apply');
-  assert.deepEqual(await valuesOf(phone, 'reference_invoice', 'attach_invoice'), [null, null]);
-  await open(officer, 'application/5');
-  await officer.press('Approve');
-  assert.doesNotMatch(await textOf(officer, '.review'), /Inspection/);
-});
-
 test('another trader cannot open the application, and another node takes none', async () => {
   await phone.signIn(node, office.keyFile('IN', 'trader-IN-TRADER-02'));
   await open(phone, 'application/1');

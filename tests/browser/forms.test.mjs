@@ -98,10 +98,11 @@ test('voiding needs a reason, but is not called irreversible where a correction 
   assert.doesNotMatch(await browser.text(), /cannot be undone/);
 });
 
-test('an event is irreversible also at a node of release 0.4.0, whose schema does not say so', async (context) => {
+test('an event that no correction can undo needs an extra confirmation', async (context) => {
   const proxy = await FaultProxy.open(nodes.IN);
   context.after(() => proxy.stop());
-  const unmarked = (name, value) => ['irreversible', 'reversible_since'].includes(name) ? undefined : value;
+  // Voiding is then irreversible, as it is before rules version 5.
+  const unmarked = (name, value) => name === 'reversible_since' ? undefined : value;
   proxy.change = (path, content) => path === '/v1/schema' ? JSON.stringify(JSON.parse(content, unmarked)) : undefined;
   const node = new URL(proxy.address).host;
   await browser.signIn(node, keyFile('IN', 'body-IN-AUTHORITY'));

@@ -244,23 +244,17 @@ test('the page and the commands refuse a node whose release is too old, until it
   await browser.see('Botswana');
 });
 
-test('a list and a verdict from a node of release 0.4.0 say in one line that they lack concerns', async (context) => {
+test('a list says in one line that the node did not return its concerns', async (context) => {
   const proxy = await FaultProxy.open(nodes.BW);
   context.after(() => proxy.stop());
-  proxy.intercept = (path, request, content, response) => path.startsWith('/v1/concerns') &&
-      response.writeHead(404).end('{"reason": "NOT_FOUND", "field": "table", "message": "Use one of these tables"}');
+  proxy.intercept = (path, request, content, response) =>
+      path.startsWith('/v1/concerns') && response.writeHead(200).end('damaged');
   issue('BW-0000977', 'EC');
   await rowsAt(nodes.BW, 'certificates');
   const command = ['--home', network.home, '--http', `127.0.0.1:${proxy.port}`, 'today', 'BW'];
   const {stdout, stderr} = await promisify(execFile)(process.env.KIMBERLITE, command);
   assert.match(stdout, /BW-0000977/);
-  assert.match(stderr, /^warning: .* the node runs an older release\. Ask its operator to upgrade it.*\n$/);
-
-  const check = [...command.slice(0, -2), 'query', 'check', 'number=BW-0000977', 'carats=1.00'];
-  const warnings = async () => (await promisify(execFile)(process.env.KIMBERLITE, check)).stderr;
-  assert.match(await warnings(), /^warning: .* verdict ignores some concerns.*\n$/);
-  proxy.intercept = () => false;
-  assert.equal(await warnings(), '');
+  assert.match(stderr, /^warning: this list does not show concerns.*\n$/);
 });
 
 test('a truncated response reaches the client as truncated', async () => {

@@ -202,12 +202,14 @@ test('the list keeps its filters in the URL, and explains an empty result', asyn
   await browser.see('No certificates match “Atlantis”. Check the spelling or clear the filters.');
 });
 
-test('a late report is overdue and links to its form, also at a node of release 0.4.0', async (context) => {
+test('a late report is overdue and links to its form', async (context) => {
   const proxy = await FaultProxy.open(nodes.AE);
   context.after(() => proxy.stop());
   const report = {
     participant: 'AE',
     duty: 'report of trade',
+    duty_id: 'report_of_trade',
+    page: '/events/stats.trade/2007Q1',
     about: '2007Q1',
     due: '2007-05-31',
     event: 'stats.trade',

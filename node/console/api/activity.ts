@@ -41,7 +41,7 @@ export async function searchActivity(
 let currentLedger: Ledger|undefined;
 let hasSignedIn = false;
 
-/// A node logs only its own participant's people, and a node of release 0.4.0 refuses the request.
+/// A node logs only its own participant's people. The user can go on if it refuses the report.
 async function report(body: object): Promise<void> {
   const ledger = currentLedger;
   if (!ledger?.key || ledger.key.party !== ledger.status.participant) return;

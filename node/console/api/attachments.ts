@@ -1,7 +1,7 @@
 // Client for the attachments and references of applications. Files travel in small parts, so that a slow or broken
-// connection loses little. Every function throws Refusal. A node of release 0.4.0 has none of these resources.
+// connection loses little. Every function throws Refusal.
 import {Ledger, Refusal} from './ledger';
-import {Application, AttachedFile, Reference} from './office';
+import {Application, AttachedFile, get, Reference} from './office';
 
 const partBytes = 48 * 1024;
 /// A browser reports no progress while it sends a part.
@@ -17,29 +17,18 @@ export interface AttachmentLimits {
 /// Gets the number of bytes transferred so far. If it throws, the transfer ends.
 type OnProgress = (bytes: number) => void;
 
-async function getIfSupported<T>(ledger: Ledger, target: string): Promise<T|undefined> {
-  try {
-    return await ledger.request(`/v1/office/${target}`) as unknown as T;
-  } catch (error) {
-    if (error instanceof Refusal && error.reason === 'NOT_FOUND') return undefined;
-    throw error;
-  }
-}
-
-/// Returns undefined if the node keeps no attachments, references or inspections.
-export function attachmentLimits(ledger: Ledger): Promise<AttachmentLimits|undefined> {
-  return getIfSupported(ledger, 'attachment-limits');
+export function attachmentLimits(ledger: Ledger): Promise<AttachmentLimits> {
+  return get(ledger, 'attachment-limits');
 }
 
 /// Returns the application behind a certificate or behind one that it replaces, if the user can see it.
 export async function approvedApplication(ledger: Ledger, number: string): Promise<Application|undefined> {
-  const target = `approved-application?${new URLSearchParams({number})}`;
-  return (await getIfSupported<{application?: Application}>(ledger, target))?.application;
+  return (await get<{application?: Application}>(ledger, 'approved-application', {number})).application;
 }
 
 /// Returns the references of all of a trader's certificates, by number. Only for traders.
 export async function certificateReferences(ledger: Ledger): Promise<Record<string, Reference[]>> {
-  return (await getIfSupported<{references: Record<string, Reference[]>}>(ledger, 'references'))?.references ?? {};
+  return (await get<{references: Record<string, Reference[]>}>(ledger, 'references')).references;
 }
 
 /// Every request of a transfer is safe to repeat.

@@ -8,12 +8,15 @@ import {optional} from './optional_data';
 type Certificate = Record<string, unknown>;
 export type Side = 'exporter'|'importer';
 
+/// The parts other than `parties` are missing until the node has returned names.
+type LoadedNames = Pick<FixedNames, 'parties'>&Partial<FixedNames>;
+
 export class CompanyNames {
   constructor(
       readonly participant: string, private readonly own: Map<string, ForeignParty&MailState>,
-      private readonly fixed: FixedNames = {parties: {}}) {}
+      private readonly fixed: LoadedNames = {parties: {}}) {}
 
-  /// False if the names could not be loaded, and with a node of release 0.4.0, which keeps no trace of a change.
+  /// False if the names could not be loaded.
   get areFixed(): boolean {
     return this.fixed.changes !== undefined;
   }
@@ -88,12 +91,11 @@ export class CompanyNames {
 
 const mayReadNames = (ledger: Ledger) => isOwnOfficer(ledger) || isOwnTrader(ledger);
 
-async function loadFixedNames(ledger: Ledger, numbers: string[]): Promise<FixedNames> {
-  const all: FixedNames = {parties: {}};
+async function loadFixedNames(ledger: Ledger, numbers: string[]): Promise<LoadedNames> {
+  const all: LoadedNames = {parties: {}};
   for (let at = 0; at < numbers.length; at += foreignPartiesMax) {
     const some = await fixedNames(ledger, numbers.slice(at, at + foreignPartiesMax));
-    for (const part of ['parties', 'companies', 'changes'] as const)
-      if (some[part]) Object.assign(all[part] ??= {}, some[part]);
+    for (const part of ['parties', 'companies', 'changes'] as const) Object.assign(all[part] ??= {}, some[part]);
   }
   return all;
 }

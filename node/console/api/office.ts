@@ -158,7 +158,8 @@ export function isOwnTrader({key, status}: Ledger): boolean {
   return key?.party === status.participant && key.kind === 'trader';
 }
 
-async function get<T>(ledger: Ledger, path: string, query: Record<string, string> = {}): Promise<T> {
+/// Reads the resource `path` below /v1/office/. Throws Refusal.
+export async function get<T>(ledger: Ledger, path: string, query: Record<string, string> = {}): Promise<T> {
   const conditions = new URLSearchParams(query).toString();
   return await ledger.request(`/v1/office/${path}${conditions ? '?' : ''}${conditions}`) as unknown as T;
 }
@@ -204,11 +205,11 @@ export interface NameChange {
   after?: ForeignParty;
 }
 
-/// The names that are fixed on certificates, by number. A node of release 0.4.0 has only the foreign `parties`.
+/// The names that are fixed on certificates, by number.
 export interface FixedNames {
   parties: Record<string, ForeignParty>;
-  companies?: Record<string, ForeignParty&{trader: string}>;
-  changes?: Record<string, NameChange[]>;
+  companies: Record<string, ForeignParty&{trader: string}>;
+  changes: Record<string, NameChange[]>;
 }
 
 /// A trader gets only the names on certificates that name it.
@@ -270,10 +271,9 @@ export async function invitations(ledger: Ledger): Promise<Invitation[]> {
 }
 
 /// Invites a person of a saved company to create a key, and cancels that person's other invitations whose keys are not
-/// on the ledger. Without `person`, and on a node of release 0.4.0, the link goes to the company. Only for officers.
-/// It also cancels the invitation `corrects`.
+/// on the ledger. It also cancels the invitation `corrects`. Only for officers.
 export function invite(
-    ledger: Ledger, trader: string, replaces?: string, person?: Invitee, corrects?: number): Promise<NewInvitation> {
+    ledger: Ledger, trader: string, person: Invitee, replaces?: string, corrects?: number): Promise<NewInvitation> {
   return post(ledger, 'invitations', {trader, replaces, person, corrects});
 }
 

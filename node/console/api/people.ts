@@ -49,7 +49,7 @@ async function post<T>(ledger: Ledger, path: string, body: object): Promise<T> {
 }
 
 /// Returns the officers and administrators, or with `trader` the people of that company. A trader always gets those of
-/// its own company. A node of release 0.4.0 refuses with NOT_FOUND.
+/// its own company.
 export async function people(ledger: Ledger, trader?: string): Promise<People> {
   const query = trader ? `?trader=${encodeURIComponent(trader)}` : '';
   return await ledger.request(`/v1/office/people${query}`) as unknown as People;

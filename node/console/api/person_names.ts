@@ -3,7 +3,7 @@ import {Ledger, unlessRefused} from './ledger';
 import {People, people, Person} from './people';
 
 /// Returns the officers and administrators, or the people of `trader`. Returns undefined if the node keeps none for
-/// this user, because it is another government's node or runs release 0.4.0. Throws Refusal if the request fails.
+/// this user, because it is another government's node or refuses the key. Throws Refusal if the request fails.
 export async function keptPeople(ledger: Ledger, trader?: string): Promise<People|undefined> {
   const {key, status} = ledger;
   const mayRead = key?.party === status.participant && ['body', 'root', 'administrator', 'trader'].includes(key.kind);

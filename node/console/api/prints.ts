@@ -1,7 +1,7 @@
 // Client for the office's record of printed originals. Every function throws Refusal.
 import {toHex} from '../proof/wire';
 
-import {Ledger, Refusal, Row} from './ledger';
+import {Ledger, Row} from './ledger';
 import {ForeignParty, isOwnOfficer, isOwnTrader} from './office';
 
 /// The name and postal address of the issuing authority.
@@ -30,7 +30,7 @@ const requestIdBytes = 16;
 const storageKeyOf = ({key}: Ledger, number: string) => `kimberlite-print ${key?.publicKey} ${number}`;
 
 /// Returns the status of an export of the user's participant. The result is "unlogged" if that participant has no node,
-/// or one of release 0.4.0, and undefined if the user is at another node.
+/// and undefined if the user is at another node.
 export async function printStatus(ledger: Ledger, number: string): Promise<PrintStatus|'unlogged'|undefined> {
   const {status, key} = ledger;
   if (![status, ...status.validators, ...status.peers].some(({participant}) => participant === key?.party))
@@ -38,12 +38,7 @@ export async function printStatus(ledger: Ledger, number: string): Promise<Print
   if (!isOwnOfficer(ledger) && !isOwnTrader(ledger)) return undefined;
   const pending = localStorage.getItem(storageKeyOf(ledger, number));
   const query = new URLSearchParams({number, ...pending ? {request_id: pending} : {}});
-  try {
-    return await ledger.request(`/v1/office/prints?${query}`) as unknown as PrintStatus;
-  } catch (error) {
-    if (error instanceof Refusal && error.reason === 'NOT_FOUND') return 'unlogged';
-    throw error;
-  }
+  return await ledger.request(`/v1/office/prints?${query}`) as unknown as PrintStatus;
 }
 
 /// Returns when each original was printed, or undefined unless the user is an officer whose node logs those prints.

@@ -103,9 +103,7 @@ async function applyResult(check: EncryptionCheck, row: Row, completed: Complete
 }
 
 /// Returns the warnings that goods would count twice.
-function stoppingWarnings({warnings, stops, plan, event}: Completed): Warning[] {
-  // A node of release 0.4.0 returns no plan, and only warns before a recorded number is issued again.
-  if (!plan) return warnings.filter(({code}) => code === 'presented' && event['action'] === 'cert.issue');
+function stoppingWarnings({warnings, stops}: Completed): Warning[] {
   return warnings.filter(({code}) => stops.includes(code));
 }
 
@@ -131,14 +129,11 @@ async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed)
   const obstacle = obstacleTo(completed);
   row.plan = completed.plan;
   row.differences = completed.plan?.differences ?? [];
-  // A node of release 0.4.0 returns no plan, and compares nothing.
-  row.uncompared = completed.plan ? completed.plan.uncompared ?? [] : Object.keys(row.source.stated ?? {});
+  row.uncompared = completed.plan?.uncompared ?? [];
   if (!completed.record) {
     await applyResult(check, row, completed);
     row.fault = obstacle || row.fault;
     if (completed.plan?.step === 'hold') row.wasRecorded = true;
-    // A node of release 0.4.0 ignores what the row says about its printed certificate.
-    if (!completed.plan && (row.source.record ?? row.source.record_fault)) row.fault = translate('register_old_node');
     return;
   }
   const record = {...row};

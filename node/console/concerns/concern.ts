@@ -39,7 +39,7 @@ export const notChecked: Assessment = {
   failed: true
 };
 
-/// Returns the assessment in a response of the node. A node of release 0.4.0 sends none, which is `notChecked`.
+/// Returns the assessment in a response of the node, or `notChecked` if it has none, as for a malformed event.
 export function assessmentIn({concerns, unchecked = []}: Partial<Assessment>): Assessment {
   return concerns ? {concerns, unchecked} : notChecked;
 }

@@ -114,7 +114,6 @@ export async function loadShares(ledger: Ledger, number: string): Promise<Share[
 /// certificate or more than one has the number.
 export async function loadChain(ledger: Ledger, number: string): Promise<Chain> {
   const [rows, shares] = await Promise.all([ledger.query('custody_links', {number}), loadShares(ledger, number)]);
-  // A node of release 0.4.0 has neither this table nor corrections.
   const corrections = (await optional(ledger.query('custody_corrections', {number}), [])).map(correctionIn);
   // Each link's row repeats the facts of its step, and the subject's row comes first.
   const steps = new Map(rows.map(stepIn).map((step) => [step.id, step]));

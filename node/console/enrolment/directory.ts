@@ -21,7 +21,6 @@ export interface Directory {
   /// False at another participant's node. The traders then have only their keys.
   hasOfficeRecords: boolean;
   sendsMail: boolean;
-  keepsPeople: boolean;  ///< false also at a node of release 0.4.0, which invites only companies
 }
 
 /// Loads the traders of the signed-in officer's participant, and the people of the trader `shown`. Throws Refusal.
@@ -37,12 +36,7 @@ export async function loadDirectory(ledger: Ledger, shown: string): Promise<Dire
   for (const company of office?.[0].companies ?? []) traderOf(company.trader).company = company;
   for (const invitation of office?.[1] ?? []) traderOf(invitation.trader).invitations.push(invitation);
   if (kept && byId.has(shown)) traderOf(shown).people = kept.people;
-  return {
-    traders: [...byId.values()],
-    hasOfficeRecords: office !== undefined,
-    sendsMail: !!office?.[0].sends_mail,
-    keepsPeople: !!kept
-  };
+  return {traders: [...byId.values()], hasOfficeRecords: office !== undefined, sendsMail: !!office?.[0].sends_mail};
 }
 
 /// Returns the invitations whose keys are not on the ledger yet.

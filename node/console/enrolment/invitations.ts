@@ -44,9 +44,7 @@ interface Renewal {
   earlier?: Invitation|undefined;  ///< the invitation that the new one supersedes
 }
 
-/// Returns the fields for the invited person, which are none if the node can invite only the company.
-function inviteeSection({keepsPeople}: Directory, known?: Person): CompanyFields<Invitee|undefined> {
-  if (!keepsPeople) return {fields: null, controls: {}, read: () => undefined, errors: () => []};
+function inviteeSection(known?: Person): CompanyFields<Invitee> {
   const part = inviteeFields(known);
   return {...part, fields: [h('h2', {}, translate('invitee_title')), part.fields]};
 }
@@ -55,14 +53,14 @@ function inviteeSection({keepsPeople}: Directory, known?: Person): CompanyFields
 export function inviteNewTrader(ledger: Ledger, directory: Directory): void {
   const {traders, sendsMail} = directory;
   const [names, contacts, id] = [nameFields(), contactFields(undefined, sendsMail), idField(ledger, traders)];
-  const invitee = inviteeSection(directory);
+  const invitee = inviteeSection();
   const saved = new SavedInput(ledger, {form: 'company.new'});
   let savedId: string|undefined;  // set if an attempt saved the company, but failed to invite it
   const save = async () => {
     const trader = id.read();
     await saveCompany(ledger, {trader, ...names.read(), ...contacts.read()}, {isNew: trader !== savedId});
     savedId = trader;
-    adoptLink(ledger, await invite(ledger, trader, undefined, invitee.read()));
+    adoptLink(ledger, await invite(ledger, trader, invitee.read()));
     saved.discard();
     navigate(traderPage(trader));
   };
@@ -107,19 +105,19 @@ export function editCompany(ledger: Ledger, directory: Directory, trader: Trader
 }
 
 /// Opens the form that invites a person of an existing trader. It has the company's details only if they are missing,
-/// because the key commits to the name, or if the link goes to the company's address.
+/// because the key commits to the name.
 export function invitePerson(
     ledger: Ledger, directory: Directory, trader: Trader, {lostKey, earlier}: Renewal = {}): void {
   const known =
       earlier?.person ? trader.people.find(({id}) => id === earlier.person?.id) : personWithKey(trader.people, lostKey);
   const [names, contacts] = [nameFields(trader.company), contactFields(trader.company, directory.sendsMail)];
-  const needsCompany = !trader.company?.name || !directory.keepsPeople;
-  const invitee = inviteeSection(directory, known);
+  const needsCompany = !trader.company?.name;
+  const invitee = inviteeSection(known);
   const saved =
       new SavedInput(ledger, {form: 'person.invite', about: `${trader.id} ${known?.id ?? lostKey ?? ''}`.trim()});
   const save = async () => {
     if (needsCompany) await saveCompany(ledger, {trader: trader.id, ...names.read(), ...contacts.read()});
-    adoptLink(ledger, await invite(ledger, trader.id, lostKey, invitee.read(), correctedId(earlier)));
+    adoptLink(ledger, await invite(ledger, trader.id, invitee.read(), lostKey, correctedId(earlier)));
     saved.discard();
     redirect(traderPage(trader.id));
   };

@@ -101,7 +101,7 @@ function keyActions(view: View, key: Row): Child {
 }
 
 function keysCard(view: View): HTMLElement {
-  const {ledger, trader, canSign, directory: {keepsPeople}} = view;
+  const {ledger, trader, canSign, directory: {hasOfficeRecords}} = view;
   const holder = (key: Row) => {
     const person = personWithKey(trader.people, key['public_key']);
     return person && personCell(ledger, person);
@@ -111,7 +111,7 @@ function keysCard(view: View): HTMLElement {
   const status = (key: Row) => [statusTag(keyStatus(ledger, key)), h('small', {}, day(key['revoked']))];
   const action = translate('actions');
   const columns: Column<Row>[] = [
-    ...keepsPeople ? [{label: translate('person_column'), cell: holder, isUnlabelled: true}] : [],
+    ...hasOfficeRecords ? [{label: translate('person_column'), cell: holder, isUnlabelled: true}] : [],
     {label: translate('public_key_label'), cell: keyLink},
     {label: translate('key_registered_column'), cell: (key) => day(key['registered'])},
     {label: translate('trader_status_label'), cell: status},
@@ -119,7 +119,7 @@ function keysCard(view: View): HTMLElement {
   ];
   const keys = [...trader.keys].sort(
       (one, other) => String(other['registered'] ?? '').localeCompare(String(one['registered'] ?? '')));
-  return card(translate(keepsPeople ? 'nav_people' : 'trader_keys_title'), [
+  return card(translate(hasOfficeRecords ? 'nav_people' : 'trader_keys_title'), [
     keys.length > 0 ? dataTable(columns, keys) : emptyState(translate('no_trader_keys')),
     canSign || keys.length === 0 ? null : h('footer', {}, h('small', {}, translate('root_key_revokes')))
   ]);
@@ -128,7 +128,7 @@ function keysCard(view: View): HTMLElement {
 function headActions(view: View): Child {
   const {ledger, trader, directory, button} = view;
   const isEnrolling = pendingInvitations(trader).length + awaitingKeys(view).length > 0;
-  const canInvite = directory.keepsPeople || (directory.hasOfficeRecords && !isEnrolling);
+  const canInvite = directory.hasOfficeRecords;
   const isUrgent = !isEnrolling && activeKeys(view).length === 0;
   const earlier = trader.invitations[0]?.state === 'expired' && isUrgent ? trader.invitations[0] : undefined;
   const invite = () => invitePerson(ledger, directory, trader, {earlier});

@@ -123,16 +123,14 @@ export async function loadEvents(
     ledger: Ledger, limit: number, cursor: EventCursor,
     {from = 0, height}: {from?: number, height?: number} = {}): Promise<EventPage|'forbidden'> {
   const query = {'log_index.from': from, ...eventQuery(limit, cursor), ...height ? {wait_for: height} : {}};
-  const found = await orAbsence(ledger.query('activity', query));
-  // A node of release 0.4.0 has only the table `events`, which names no licence or area.
-  const all = found === 'missing' ? await orForbidden(ledger.query('events', query)) : found;
+  const all = await orForbidden(ledger.query('activity', query));
   return isAbsent(all) ? all : eventPage(all, limit, cursor);
 }
 
-/// Like loadEvents(), for a subject such as "area/ZW/ZW-MARANGE". Returns "missing" at a node of release 0.4.0.
+/// Like loadEvents(), for a subject such as "area/ZW/ZW-MARANGE".
 export async function loadEventsOf(
-    ledger: Ledger, subject: string, limit: number, cursor: EventCursor): Promise<EventPage|Absence> {
-  const all = await orAbsence(ledger.query('activity', {subject, ...eventQuery(limit, cursor)}));
+    ledger: Ledger, subject: string, limit: number, cursor: EventCursor): Promise<EventPage|'forbidden'> {
+  const all = await orForbidden(ledger.query('activity', {subject, ...eventQuery(limit, cursor)}));
   return isAbsent(all) ? all : eventPage(all, limit, cursor);
 }
 

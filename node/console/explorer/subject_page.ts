@@ -8,7 +8,7 @@ import {backLink, card, pageHead} from '../ui/layout';
 import {redirect} from '../ui/router';
 import {translate} from '../words/words';
 
-import {absenceNote, Context, explanation, partyLink} from './context';
+import {Context, explanation, forbiddenNote, partyLink} from './context';
 import {isAbsent, loadEventsOf} from './data';
 import {eventList, eventPaging, rowsPerPage} from './tables';
 
@@ -42,7 +42,7 @@ export async function showSubject(context: Context, page: HTMLElement, kind: Sub
   const show = (content: Child, actions?: Child, paging?: Child) => replace(
       page, backLink('/explorer', translate('explorer_title')), pageHead(title, {lead, actions}),
       card(translate('events_title'), content), paging);
-  if (isAbsent(events)) return show(absenceNote(context, events, translate('events_unsupported')));
+  if (isAbsent(events)) return show(forbiddenNote(context));
   const isSigner = kind === 'participant' || kind === 'office';
   show(
       [

@@ -52,10 +52,10 @@ export function whyRefused({key}: Ledger, error: unknown): HTMLElement {
     return emptyCard(
         translate('front_totals_restricted'), [key ? null : [link('/signin', translate('sign_in')), ' · '], published]);
   }
-  // A node of release 0.4.0 lacks the tables.
-  if (error.reason === 'NOT_FOUND')
-    return emptyCard(
-        translate(error.field === 'licence' || error.field === 'area' ? 'no_such_record' : 'flows_old_server'));
+  if (error.reason === 'NOT_FOUND') {
+    if (error.field !== 'licence' && error.field !== 'area') throw error;
+    return emptyCard(translate('no_such_record'));
+  }
   return emptyCard(
       translate('flows_bad_address'),
       [link('/flows', translate('list_clear_filters')), h('small', {}, h('bdi', {}, error.message))]);

@@ -2,7 +2,7 @@
 // certificate list.
 import {Ledger, Query, Refusal, Row} from '../api/ledger';
 import {idsOf} from '../checking/border_check';
-import {capitals, certificateId, plainSigns, printedNumberOf} from '../formats/codes';
+import {certificateId, plainSigns, printedNumberOf} from '../formats/codes';
 import {h} from '../ui/dom';
 import {navigate} from '../ui/router';
 import {capitalized, count, optionalText, translate, translateName} from '../words/words';
@@ -48,12 +48,6 @@ export function subjectPage(kind: SubjectKind, participant: string, id: string):
 }
 
 const matchesMax = 50;
-
-/// A node of release 0.4.0 lacks the table `lookup`, so a search tries each of these kinds of record there.
-const kindsWithIds = [
-  'conviction', 'footprint', 'indication', 'licence', 'lot', 'measure', 'meeting', 'motion', 'need', 'plan',
-  'recommendation', 'review', 'statistics-query', 'technical', 'trade-note'
-];
 
 /// Returns true for 64 hex digits, which can be a block's digest, an envelope's id or a public key.
 export function isDigest(text: string): boolean {
@@ -106,14 +100,9 @@ function lookupMatch(row: Row): Match {
 async function lookUp(ledger: Ledger, text: string): Promise<Found> {
   const [, kind, id] = /^(?:([a-z-]+)\/)?([A-Za-z\d-]{1,32})$/.exec(text) ?? [];
   const isWanted = (one: Row[string]) => !kind || one === kind;
-  const table = await ifVisible(ledger.table('lookup', {text: id ?? text}));
-  if (table) {
-    const rows = table.rows.filter((row) => row['participant'] || isWanted(row['kind']));
-    return {matches: rows.slice(0, matchesMax).map(lookupMatch), more: rows.length > matchesMax};
-  }
-  const ids = id ? [...new Set([id, capitals(id)])] : [];
-  const keys = kindsWithIds.filter(isWanted).flatMap((one) => ids.map((spelling) => `${one}/${spelling}`));
-  return {matches: await existing(keys.map((key) => [ledger.record(key), recordMatch(key)]))};
+  const table = await ledger.table('lookup', {text: id ?? text});
+  const rows = table.rows.filter((row) => row['participant'] || isWanted(row['kind']));
+  return {matches: rows.slice(0, matchesMax).map(lookupMatch), more: rows.length > matchesMax};
 }
 
 /// Finds a block by its height or digest, an envelope, a key, a record, a trader, an office or an area, among those

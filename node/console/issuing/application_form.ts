@@ -20,7 +20,7 @@ import {certificateForm, formValues} from './certificate_form';
 import {Section, textOf} from './controls';
 import {enclosuresCard} from './enclosures_card';
 import {EnclosuresSection, enclosuresSection} from './enclosures_section';
-import {FormContext, hasOfficeRecords} from './form_context';
+import {FormContext} from './form_context';
 
 /// The node's limit for a remark or a reason.
 export const messageLettersMax = 2_000;
@@ -28,8 +28,7 @@ const requestIdBytes = 16;
 
 /// Returns an explanation if this node keeps no applications for the signed-in key, and otherwise null.
 export async function whyNoApplications(ledger: Ledger): Promise<HTMLElement|null> {
-  if (await hasOfficeRecords(ledger)) return null;
-  if (isOwnOfficer(ledger) || isOwnTrader(ledger)) return alertBox('attention', translate('applications_unsupported'));
+  if (isOwnOfficer(ledger) || isOwnTrader(ledger)) return null;
   const {key, status} = ledger;
   if (!key || !['trader', 'body', 'root'].includes(key.kind))
     return alertBox('attention', translate('applications_not_for_key'));
@@ -90,9 +89,9 @@ async function checkAnswers(
 }
 
 /// Shows the form in `place`, below `note`. `values` come from the page's address.
-/// `earlier` is the application that the form revises. Without `limits`, the node takes no attachments or references.
+/// `earlier` is the application that the form revises.
 export function showApplicationForm(
-    context: FormContext, limits: AttachmentLimits|undefined, place: HTMLElement,
+    context: FormContext, limits: AttachmentLimits, place: HTMLElement,
     {values, note, earlier}: {values?: Fields, note?: Child, earlier?: Application}): void {
   let requestId = '';
   let enclosed: EnclosuresSection|undefined;
@@ -111,7 +110,7 @@ export function showApplicationForm(
     values: values ?? (earlier ? {...formValues(earlier), remark: earlier.remark, references, attachments} : {}),
     subject: {form: 'application', about, link: values ? location.search : ''},
     asksExporter: false,
-    privateSection: limits && ((given) => enclosed = enclosuresSection(context.ledger, limits, given)),
+    privateSection: (given) => enclosed = enclosuresSection(context.ledger, limits, given),
     lastSection,
     footnote: translate('application_form_footnote'),
     submit
@@ -121,7 +120,7 @@ export function showApplicationForm(
 
 /// Opens the step in which the trader revises an application. `reason` repeats what the office asked for.
 export function reviseApplication(
-    context: FormContext, limits: AttachmentLimits|undefined, earlier: Application, reason: Child): void {
+    context: FormContext, limits: AttachmentLimits, earlier: Application, reason: Child): void {
   const place = h('div', {class: 'stack'});
   const step = openStep();
   replace(

@@ -1,8 +1,7 @@
 // Loads what the certificate form suggests and checks against: participants, traders and recent certificates.
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {Ledger, Row, unlessRefused} from '../api/ledger';
-import {companies, isOwnOfficer, isOwnTrader} from '../api/office';
-import {optional} from '../api/optional_data';
+import {isOwnOfficer, isOwnTrader} from '../api/office';
 import {namesByCode} from '../api/participant_names';
 import {countryField} from '../formats/countries';
 import {Schema} from '../proof/wire';
@@ -20,7 +19,7 @@ export interface FormContext {
   participants: Row[];
   countries: Map<string, string>;  ///< localized names by participant code
   names: CompanyNames;
-  storesNames: boolean;  ///< false if this node is known not to store the consignee's name for the user
+  storesNames: boolean;  ///< false at another participant's node, which does not store the consignee's name
   traders: string[];     ///< the pseudonyms of the participant's own traders
   recent: Row[];         ///< the office's or the trader's latest exports, newest first
   stock: Stock;
@@ -33,22 +32,18 @@ async function tradersOf(ledger: Ledger, participant: string): Promise<string[]>
   return (await unlessRefused(ledger.query('traders', {participant}), [])).map(({trader}) => String(trader));
 }
 
-/// Returns true if the node belongs to the user's participant, and can read its private records. Throws Refusal.
-export async function hasOfficeRecords(ledger: Ledger): Promise<boolean> {
-  return (isOwnOfficer(ledger) || isOwnTrader(ledger)) && unlessRefused(companies(ledger).then(() => true), false);
-}
-
 /// Throws Refusal.
 export async function loadFormContext(ledger: Ledger): Promise<FormContext> {
   const {party = '', holder = '', kind} = ledger.key ?? {};
   const isTrader = kind === 'trader';
   const own = {exporter: party, [isTrader ? 'exporter_trader' : 'issuing_body']: holder};
-  const [participants, recent, traders, storesNames, schema] = await Promise.all([
+  const [participants, recent, traders, schema] = await Promise.all([
     ledger.query('participants'), ledger.query('parcels', {...own, order: '-issued', limit: recentMax}),
-    isTrader ? [] : tradersOf(ledger, party), optional(hasOfficeRecords(ledger), true), ledger.schema()
+    isTrader ? [] : tradersOf(ledger, party), ledger.schema()
   ]);
   const countries = namesByCode(participants);
   const names = await loadCompanyNames(ledger, recent);
+  const storesNames = isOwnOfficer(ledger) || isOwnTrader(ledger);
   const stock = new Stock(ledger, countries, names);
   const fields =
       new Set(schema.messages['CertificateIssue']?.filter((one) => ledger.supports(one)).map(({json}) => json));

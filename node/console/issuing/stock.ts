@@ -2,7 +2,7 @@
 // It grows with history, so the node searches it and adds it up.
 import {batches, forEachConcurrently} from '../api/batches';
 import {CompanyNames} from '../api/company_names';
-import {Conditions, Ledger, Refusal, Row, tableToDownload, unlessRefused} from '../api/ledger';
+import {Conditions, Ledger, Row, tableToDownload} from '../api/ledger';
 import {hasStop} from '../concerns/concern';
 import {Assessments} from '../concerns/load';
 import {capitals, isCertificateId} from '../formats/codes';
@@ -43,8 +43,7 @@ function lotOf(row: Row, countries: Map<string, string>, companies: CompanyNames
     originNames: originNames(origins, (code) => territoryName(code, countries)),
     since: String(row['since'] ?? ''),
     leftCenticarats: Number(row['left_centicarats']),
-    // The local console may relay to an older node, which freezes only whole lots.
-    frozenCenticarats: Number(row[row['frozen'] ? 'left_centicarats' : 'frozen_centicarats'] ?? 0),
+    frozenCenticarats: Number(row['frozen_centicarats'] ?? 0),
     vouchedBy: String(row['vouched_by'] ?? ''),
     motion: String(row['motion'] ?? ''),
     isFrozen: Boolean(row['frozen']),
@@ -94,16 +93,11 @@ function hasWords({source, owner, ownerName, partnerName, originNames: origins}:
   return wordsOf(text).every((word) => all.includes(word));
 }
 
-/// Returns true for the response of a node of release 0.4.0 to the conditions `sources` and `text`, which it lacks. The
-/// local console may relay to such a node.
-const lacksCondition = (error: unknown) => error instanceof Refusal && error.field === 'column';
-
 /// The stock of the signed-in key's participant, or a trader's own lots. Asynchronous methods throw Refusal.
 export class Stock {
   /// The sources that were loaded. Those that are not in stock have no lot.
   private readonly known = new Map<string, Lot|undefined>();
   private readonly usedUp = new Map<string, Lot>();
-  private wholeStock: Lot[]|undefined;   ///< only for searchInBrowser()
   readonly own: Record<string, string>;  ///< the conditions that select this stock in a table
 
   constructor(
@@ -118,34 +112,21 @@ export class Stock {
     const load = (conditions: Conditions) => this.ledger.table('stock', {...conditions, limit, offset});
     const exact =
         isCertificateId(source) ? await load({...this.conditionsOf({...filter, text: ''}), source}) : undefined;
-    try {
-      const {rows, more} = exact?.rows.length ? exact : await load({...this.conditionsOf(filter), order: 'since'});
-      return {lots: this.remember(rows), more};
-    } catch (error) {
-      if (!lacksCondition(error)) throw error;
-      const found = await this.searchInBrowser(filter);
-      return {lots: found.slice(offset, offset + limit), more: found.length > offset + limit};
-    }
+    const {rows, more} = exact?.rows.length ? exact : await load({...this.conditionsOf(filter), order: 'since'});
+    return {lots: this.remember(rows), more};
   }
 
   async lotsToDownload(filter: StockFilter): Promise<Lot[]> {
-    try {
-      return this.remember(
-          (await tableToDownload(this.ledger, 'stock', {...this.conditionsOf(filter), order: 'since'})).rows);
-    } catch (error) {
-      if (!lacksCondition(error) || !filter.text) throw error;
-      return this.searchInBrowser(filter);
-    }
+    return this.remember(
+        (await tableToDownload(this.ledger, 'stock', {...this.conditionsOf(filter), order: 'since'})).rows);
   }
 
-  /// Returns undefined at a node of release 0.4.0, which keeps no totals.
-  async summary(): Promise<StockSummary|undefined> {
-    const requests = Promise.all([
+  async summary(): Promise<StockSummary> {
+    const [byOrigin, byOwner] = await Promise.all([
       this.ledger.query('stock_totals', {...this.own, sums: 'origin'}),
       this.ledger.query('stock_totals', {...this.own, origin: allOrigins, sums: 'owner'})
     ]);
-    const [byOrigin, byOwner] = await unlessRefused(requests, []);
-    return byOrigin && byOwner && {
+    return {
       ...totalsOf(byOrigin.find(({origin}) => origin === allOrigins)),
       owners: byOwner.map(({owner}) => String(owner ?? '')).filter(Boolean),
       origins: byOrigin.map(({origin}) => String(origin)).filter((origin) => origin !== allOrigins)
@@ -158,7 +139,7 @@ export class Stock {
     const conditions = {...owner ? {owner} : {}, ...this.own};
     const sums = origins ? this.ledger.sums('stock_balances', {...conditions, origins}) :
                            this.ledger.sums('stock_totals', {...conditions, origin: origin || allOrigins});
-    return unlessRefused(sums.then(totalsOf), undefined);
+    return totalsOf(await sums);
   }
 
   isLoaded(source: string): boolean {
@@ -171,13 +152,9 @@ export class Stock {
     const parts = batches(wanted, ({length}) => length, sourceBytesPerRequestMax, sourcesPerRequestMax);
     // With a condition on the owner, the node would read all of that trader's lots.
     const {owner, ...participant} = this.own;
-    const load = async (conditions: Conditions) => {
-      const {rows} = await this.ledger.table('stock', {...participant, ...conditions});
+    await forEachConcurrently(parts, async (part) => {
+      const {rows} = await this.ledger.table('stock', {...participant, sources: part.join(',')});
       this.remember(rows.filter((row) => !owner || row['owner'] === owner));
-    };
-    await forEachConcurrently(parts, (part) => load({sources: part.join(',')})).catch((error: unknown) => {
-      if (!lacksCondition(error)) throw error;
-      return forEachConcurrently(wanted, (source) => load({source}));
     });
     for (const source of wanted) this.known.set(source, this.lot(source));
   }
@@ -219,15 +196,9 @@ export class Stock {
 
   /// Renders a note that names the words of `text` that a search ignores, or null if there are none.
   ignoredWordsNote(text = ''): Child {
-    const words = this.wholeStock ? [] : wordsOf(text).filter((word) => this.searchFor(word).length === 0);
+    const words = wordsOf(text).filter((word) => this.searchFor(word).length === 0);
     const note = translate('stock_words_ignored', {words: words.join(' ')});
     return words.length > 0 ? h('p', {class: 'pad warn', role: 'status'}, note) : null;
-  }
-
-  /// Searches for the text at a node that cannot, which takes its whole stock.
-  private async searchInBrowser({text = ''}: StockFilter): Promise<Lot[]> {
-    this.wholeStock ??= await this.lotsToDownload({});
-    return this.wholeStock.filter((lot) => hasWords(lot, text));
   }
 
   /// The table `stock` omits a lot of which nothing is left, so this reads its record.

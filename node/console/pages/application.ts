@@ -122,7 +122,7 @@ function stepButtons(problem: HTMLElement): StepButton {
 }
 
 function traderActions(
-    context: FormContext, limits: AttachmentLimits|undefined, application: Application, button: StepButton): Child {
+    context: FormContext, limits: AttachmentLimits, application: Application, button: StepButton): Child {
   if (!isOpen(application))
     return h('a', {class: 'btn', href: `/apply?application=${application.id}`}, translate('application_copy'));
   const isReturned = application.state === 'changes_needed';
@@ -174,7 +174,7 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
   const certificateState = (await certificateStates(ledger, [application])).get(application.id);
   const problem = h('div', {role: 'alert'});
   const button = stepButtons(problem);
-  const inspection = check && limits && inspectionForm(context, application);
+  const inspection = check && inspectionForm(context, application);
   const actions = isTrader ? traderActions(context, limits, application, button) :
                              officerActions(context, application, check, inspection, button);
   const lead = [
@@ -192,7 +192,7 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
       earlierRequests(application), await applicationSummary(context, {...application, event}, isOpen(application)),
       check?.allocation &&
           allocationCard(check.allocation, {participants: context.countries, companies: context.names}),
-      limits && enclosuresCard(application, ledger),
+      enclosuresCard(application, ledger),
       recordedInspections(application, application.event, 'application_as_applied'),
       check?.problem ? null : inspection?.element);
 }

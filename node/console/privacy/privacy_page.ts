@@ -1,5 +1,5 @@
 // Lists the personal data, where it is kept and for how long, and what an erasure cannot reach.
-import {Ledger, Refusal} from '../api/ledger';
+import {Ledger, unlessRefused} from '../api/ledger';
 import {Privacy, privacy} from '../api/privacy';
 import {h, replace} from '../ui/dom';
 import {card, emptyState, padded, pageHead} from '../ui/layout';
@@ -35,11 +35,7 @@ function inventory({personal_data: stored}: Privacy): HTMLElement {
 
 export async function showPrivacy(ledger: Ledger, page: HTMLElement): Promise<void> {
   const title = translate('nav_privacy');
-  // A node of release 0.4.0 refuses too.
-  const found = await privacy(ledger).catch((error: unknown) => {
-    if (error instanceof Refusal && !error.isFailure) return undefined;
-    throw error;
-  });
+  const found = await unlessRefused(privacy(ledger), undefined);
   if (!found)
     return replace(page, pageHead(title), h('div', {class: 'card'}, emptyState(translate('privacy_forbidden'))));
   const {retention_years: years, restored, parties} = found;

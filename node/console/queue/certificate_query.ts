@@ -1,6 +1,6 @@
 // Turns the URL of the certificate list into a query of the view `parcels`. The node searches numbers, seals and
 // companies. This module resolves the names of countries and states in the user's language.
-import {Ledger, Query, Row, unlessRefused} from '../api/ledger';
+import {Ledger, Query, Row} from '../api/ledger';
 import {searchKey} from '../frame/search';
 import {monthInAddress} from '../ui/month_field';
 
@@ -19,23 +19,18 @@ export interface Selection {
 }
 
 /// Returns the conditions for the first and last day of a month such as "2026-12", or none without a month.
-async function issuedIn(ledger: Ledger, month: string|undefined): Promise<Query> {
+function issuedIn(month: string|undefined): Query {
   if (!month) return {};
   const last = new Date(`${month}-01T00:00:00Z`);
   last.setUTCMonth(last.getUTCMonth() + 1, 0);
-  // The local console may relay to a node of release 0.4.0, which lists only the time of entry.
-  const [sample] = await ledger.query('parcels', {limit: 1});
-  const column = sample?.['issue_date'] ? 'issue_date' : 'issued';
-  return {[`${column}.from`]: `${month}-01`, [`${column}.to`]: last.toISOString().slice(0, 10)};
+  return {'issue_date.from': `${month}-01`, 'issue_date.to': last.toISOString().slice(0, 10)};
 }
 
 /// Returns the first and last date of issue of all certificates, or empty texts if there are none. Throws Refusal.
 export async function issueDates(ledger: Ledger): Promise<[first: string, last: string]> {
   const dateAt = async (direction: string) => {
-    const firstBy = async (column: string) =>
-        (await ledger.query('parcels', {order: direction + column, limit: 1}))[0]?.[column];
-    // A node of release 0.4.0 lists only the time of entry.
-    return String(await unlessRefused(firstBy('issue_date'), undefined) ?? await firstBy('issued') ?? '');
+    const [row] = await ledger.query('parcels', {order: `${direction}issue_date`, limit: 1});
+    return String(row?.['issue_date'] ?? '');
   };
   return Promise.all([dateAt(''), dateAt('-')]);
 }
@@ -47,7 +42,7 @@ export async function selectCertificates(
     ledger: Ledger, conditions: Record<string, string>, order: Query, names: NamedCodes): Promise<Selection> {
   const {text: typed = '', month: _, ...others} = conditions;
   const [text, key] = [typed.trim(), searchKey(typed)];
-  const filters = {...others, ...await issuedIn(ledger, monthInAddress('month'))};
+  const filters = {...others, ...issuedIn(monthInAddress('month'))};
   const select = async(more: Query): Promise<Selection> => ({
     query: {...filters, ...more, order: '-issued', ...order},
     totals: await ledger.sums('parcels', {...filters, ...more})

@@ -2,7 +2,6 @@
 // import nobody confirms. The node therefore counts a long queue, and returns only a page of one list.
 import {forEachConcurrently} from '../api/batches';
 import {Ledger, Query, Refusal, responseRowsMax, Row, tableToDownload} from '../api/ledger';
-import {isCertificateId} from '../formats/codes';
 
 export const listNames =
     ['arrivals', 'to_ship', 'applications', 'discrepancies', 'overdue', 'enrolments', 'drafts', 'other'] as const;
@@ -48,22 +47,12 @@ export function isInList(list: ListName, {duty_id: id, days_late: daysLate = 0}:
   return list === 'overdue' ? Number(daysLate) > 0 : (listOfDuty[String(id)] ?? 'other') === list;
 }
 
-/// The local console may relay to a node of release 0.4.0, whose duties have no id and no page. Such a duty links to
-/// its record or certificate, or else to the form of its event.
-function withIdAndPage(row: Row): Row {
-  if (row['duty_id']) return row;
-  const {duty, record, about, event} = row;
-  const folder = record ? `record/${record}` : isCertificateId(String(about)) ? 'certificate' : `events/${event}`;
-  return {...row, duty_id: String(duty).replace(/ /g, '_'), page: `/${folder}/${about}`};
-}
-
 async function loadQueue(ledger: Ledger, view: LongQueue['view'], office?: string): Promise<Duties> {
   const own = {participant: ledger.key?.party ?? '', ...office ? {office} : {}};
   const allRows = async (conditions: Query) =>
       (await ledger.firstRows(view, {...own, ...conditions, order: 'due'}, Infinity)).rows;
   const {rows, more} = await ledger.table(view, {...own, order: 'due', limit: pageDuties});
-  // A node of release 0.4.0 cannot count duties by their ids.
-  if (!more || !rows[0]?.['duty_id']) return {rows: (more ? await allRows({}) : rows).map(withIdAndPage), office};
+  if (!more) return {rows, office};
   const count = (conditions: Query) => ledger.query('today', {...own, ...conditions, sums: 'duty_id'});
   const [counts, overdueCounts] = await Promise.all([count({}), count(overdue)]);
   const merged = mergedKinds.filter((kind) => counts.some(({duty_id: id}) => id === kind));

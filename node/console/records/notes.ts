@@ -25,21 +25,10 @@ export async function postNote(ledger: Ledger, note: Record<string, string|numbe
   await ledger.request('/v1/office-notes', JSON.stringify(note));
 }
 
-/// Returns the first line of the latest note on a key, which is all that a node of release 0.4.0 knows about its
-/// holder.
-async function nameInNotes(ledger: Ledger, publicKey: string): Promise<string|undefined> {
-  return (await notesOn(ledger, `key/${publicKey}`)).pop()?.text.split('\n')[0];
-}
-
 /// Returns the names of the officers who hold these keys, or an empty map if the user is not one of the node's own
 /// officers. A key that nobody has named appears as its first 8 hex digits. Throws Refusal.
 export async function namesOf(ledger: Ledger, publicKeys: string[]): Promise<Map<string, string>> {
   if (!isOwnOfficer(ledger) || publicKeys.length === 0) return new Map();
   const staff = await optional(keptPeople(ledger), undefined);
-  const entry = async(key: string): Promise<[string, string]> => {
-    const name =
-        staff ? personWithKey(staff.people, key)?.name : isOwnNodeOffice(ledger) && await nameInNotes(ledger, key);
-    return [key, name || key.slice(0, 8)];
-  };
-  return new Map(await Promise.all([...new Set(publicKeys)].map(entry)));
+  return new Map(publicKeys.map((key) => [key, personWithKey(staff?.people, key)?.name || key.slice(0, 8)]));
 }

@@ -39,7 +39,7 @@ async function saveConsignee(
   if (correction) return saveForeignParty(ledger, number, consignee, {correction});
   if (!consignee.name) return;
   const {parties, changes} = await fixedNames(ledger, [number]);
-  if (!parties[number] && !changes?.[number]?.some(({side}) => side === 'importer'))
+  if (!parties[number] && !changes[number]?.some(({side}) => side === 'importer'))
     await saveForeignParty(ledger, number, consignee);
 }
 

@@ -181,29 +181,26 @@ const exactOrigins = 'exact';
 
 /// Renders the filters, which update `input` and then call `search`.
 function filters(
-    {stock, names, showsOwner}: StockView, summary: StockSummary|undefined, input: StockInput,
-    search: () => void): Child {
+    {stock, names, showsOwner}: StockView, summary: StockSummary, input: StockInput, search: () => void): Child {
   const {filter} = input;
   const {origins = ''} = filter;
   const label = translate('stock_filter');
   const text = h('input', {type: 'search', name: 'text', class: 'grow', 'aria-label': label, placeholder: label});
   text.value = filter.text ?? '';
   const owner = filterList(
-      'owner', translate('stock_all_owners'), summary?.owners ?? [], (one) => names.companies.ofTrader(one),
-      filter.owner);
+      'owner', translate('stock_all_owners'), summary.owners, (one) => names.companies.ofTrader(one), filter.owner);
   const originName = (one: string) => one === exactOrigins ?
       translate('stock_only_origins', {list: originsOfRow({origins}, names)}) :
       stock.originName(one);
   const origin = filterList(
-      'origin', translate('stock_all_origins'), summary?.origins ?? [], originName,
-      origins ? exactOrigins : filter.origin);
+      'origin', translate('stock_all_origins'), summary.origins, originName, origins ? exactOrigins : filter.origin);
   const change = () => {
     const mined = origin.value === exactOrigins ? {origins} : {origin: origin.value};
     input.filter = {text: text.value, owner: owner.value, ...mined};
     search();
   };
   for (const control of [text, owner, origin]) control.addEventListener('input', change);
-  return [text, summary && [showsOwner ? owner : null, origin]];
+  return [text, showsOwner ? owner : null, origin];
 }
 
 /// `oldest` is the first page of all lots. Throws Refusal.
@@ -213,14 +210,14 @@ export async function lotList(view: StockView, oldest: Listing, input: StockInpu
   const [summary, first] = await Promise.all([
     stock.summary(), isFiltered(input.filter) ? loadListing(view, input.filter) : oldest, stock.load(input.selected)
   ]);
-  const totals = h('div', {}, summary && lotTotals(view, summary, oldest));
+  const totals = h('div', {}, lotTotals(view, summary, oldest));
   const list = h('div');
   const untick = () => list.querySelectorAll('input').forEach((box) => box.checked = false);
   const selection = formPath || mayWriteOff(ledger) ? new Selection(view, input, untick) : undefined;
   const search = afterTyping(() => void showLoaded(list, async () => render(await loadListing(view, input.filter))));
   const loadLonger = async (listing: Listing) => {
     const longer = await loadListing(view, listing.filter, listing);
-    if (summary && !isFiltered(longer.filter)) replace(totals, lotTotals(view, summary, longer));
+    if (!isFiltered(longer.filter)) replace(totals, lotTotals(view, summary, longer));
     return render(longer);
   };
   const render = (listing: Listing): Child => {

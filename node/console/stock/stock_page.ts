@@ -1,6 +1,6 @@
 // The stock page: its stops, its totals, and one of its three lists. A trader sees only the lots that it imported.
 import {loadCompanyNames} from '../api/company_names';
-import {Ledger, unlessRefused} from '../api/ledger';
+import {Ledger} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {concernTitle, hasStop} from '../concerns/concern';
 import {Lot, Stock} from '../issuing/stock';
@@ -70,9 +70,7 @@ function upperBoundNote(ledger: Ledger): Child {
 export async function showStockPage(ledger: Ledger, page: HTMLElement): Promise<void> {
   const input = keptInput(ledger);
   const view = await loadView(ledger);
-  // A node of release 0.4.0 has no balances, and the local console may relay to one.
-  const [total, oldest] = await Promise.all(
-      [unlessRefused(ledger.sums('stock_balances', view.stock.own), undefined), loadListing(view, {})]);
+  const [total, oldest] = await Promise.all([ledger.sums('stock_balances', view.stock.own), loadListing(view, {})]);
   const balances = {
     id: 'balances',
     text: translate(view.showsOwner ? 'stock_balances' : 'stock_balances_trader'),
@@ -81,17 +79,17 @@ export async function showStockPage(ledger: Ledger, page: HTMLElement): Promise<
   const lots = {
     id: 'lots',
     text: translate('stock_lots'),
-    count: Number(total?.['lots'] ?? 0),
+    count: Number(total['lots'] ?? 0),
     load: () => lotList(view, oldest, input)
   };
   const writeOffs = {id: 'write-offs', text: translate('stock_write_offs'), load: () => writeOffList(view, input)};
   const lists = [balances, lots, ...hasWriteOffs(ledger) ? [writeOffs] : []];
   const wanted = choiceInAddress('list', lists.map(({id}) => id));
   refuseOtherParameters(['list', 'owner', ...wanted === writeOffs.id ? [] : ['origins']]);
-  const current = total ? lists.find(({id}) => id === wanted) ?? balances : lots;
+  const current = lists.find(({id}) => id === wanted) ?? balances;
   const links = lists.map((list): Tab => ({...list, address: `/stock?list=${list.id}`, isCurrent: list === current}));
   replace(
-      page, heading(view), stopsAlert(view, oldest), upperBoundNote(ledger), total && balanceTotals(view, total),
-      h('section', {id: 'stock', class: 'card', 'data-restored': true}, total && tabs(translate('nav_stock'), links),
+      page, heading(view), stopsAlert(view, oldest), upperBoundNote(ledger), balanceTotals(view, total),
+      h('section', {id: 'stock', class: 'card', 'data-restored': true}, tabs(translate('nav_stock'), links),
         await current.load()));
 }

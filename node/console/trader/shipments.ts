@@ -126,11 +126,9 @@ async function embargoedImports(ledger: Ledger): Promise<{rows: Row[], more: boo
   const sources = new Set<string>();
   let more = false;
   await forEachConcurrently([...new Set(inForce.map(({target}) => String(target)))], async (origin) => {
-    // A node of release 0.4.0 lacks the condition, but it reports no stops either.
-    const request = ledger.table('stock', {...own, mined_in: origin, order: '-since', limit: embargoedLotsMax});
-    const lots = await unlessRefused(request, undefined);
-    for (const {source} of lots?.rows ?? []) sources.add(String(source));
-    more ||= lots?.more ?? false;
+    const lots = await ledger.table('stock', {...own, mined_in: origin, order: '-since', limit: embargoedLotsMax});
+    for (const {source} of lots.rows) sources.add(String(source));
+    more ||= lots.more;
   });
   const rows: Row[] = [];
   await forEachConcurrently([...sources], async (number) => {

@@ -218,16 +218,6 @@ test('a trader, an office and a participant each list their own events', async (
   await open('/explorer/participant?id=IN', 'There are no events to show');
 });
 
-test('a node of release 0.4.0 still finds records and lists events', async () => {
-  const refusal = JSON.stringify({reason: 'NOT_FOUND', field: 'table', message: 'there is no such table'});
-  proxy.intercept = (path, body, content, response) => /^\/v1\/(lookup|activity)/.test(path) &&
-      response.writeHead(404, {'Content-Type': 'application/json'}).end(refusal);
-  await search('lic-7');
-  await seePath('/record/licence/LIC-7');
-  await open('/explorer/events', 'Licence granted');
-  await open(area, 'too old to list these events');
-});
-
 test('equal carats have equal percentages, whatever their basis points', async () => {
   const rows = [
     ['origin', 'BW', 1_100, 7_333], ['origin', 'AE', 200, 1_334], ['origin', 'IN', 200, 1_333],

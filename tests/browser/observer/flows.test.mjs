@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
-import {FaultProxy} from '../support/fault_proxy.mjs';
 import {startNetwork} from '../support/network.mjs';
 import {issue, keyFile, send} from '../support/office.mjs';
 
@@ -169,7 +168,7 @@ test('the stock page includes mixed goods, or says that it does not', async () =
   await browser.signOut();
 });
 
-test('a wrong address and an older node are explained', async (context) => {
+test('a wrong address is explained', async () => {
   for (const filter of ['origin=Atlantis', 'importer=Atlantis', 'period=2007-03']) {
     await open(`/flows?${filter}`);
     await browser.see('A filter in this page’s address is not valid.');
@@ -178,13 +177,6 @@ test('a wrong address and an older node are explained', async (context) => {
   await browser.see('No shipments match this selection.');
   await open('/stones?licence=BW-L-9');
   await browser.see('This record does not exist.');
-  const proxy = await FaultProxy.open(node);
-  context.after(() => proxy.stop());
-  const unknownTable = await (await fetch(`http://${node}/v1/no_such_table`)).text();
-  proxy.intercept = (path, _, __, response) =>
-      path.startsWith('/v1/origin_flows') && response.writeHead(404).end(unknownTable);
-  await browser.go(`${proxy.address}/flows`);
-  await browser.see('cannot calculate these figures yet');
 });
 
 test('on a members-only network, visitors and traders learn who may read the flows', async () => {

@@ -87,7 +87,6 @@ export const explorerTexts = {
   event_price_hidden: 'The value in US dollars is confidential, so it is not shown.',
   event_about: 'About',
   events_view: 'View the events',
-  events_unsupported: 'This server’s software is too old to list these events. Use another server.',
   kind_office: 'Office',
   events_signed: 'These events were signed with its current or earlier keys. The newest come first.',
   events_naming:

@@ -22,7 +22,6 @@ export const flowTexts = {
   flows_certificates: 'View the certificates of all periods',
   flows_view_unknown: 'Compare with goods of unknown origin',
   flows_none: 'This ledger has no shipments yet. Flows appear when the first goods are shipped.',
-  flows_old_server: 'This server’s software cannot calculate these figures yet. Try another participant’s website.',
   flows_bad_address: 'A filter in this page’s address is not valid.',
   flows_unconnected:
       'Some participants do not use this ledger, or began later. Trade between them is missing, and stones cannot ' +

@@ -167,7 +167,6 @@ export const issuingTexts = {
   applications_own_node:
       'Sign in on the website of your own authority ({who}). If you do not know the web address, ask the authority ' +
       'that registered your key.',
-  applications_unsupported: 'This server cannot accept applications until its administrator updates the software.',
   applications_not_for_key: 'Only the applicant and the exporting authority can see an application.',
   application_title: 'Application {id}',
   application_unknown: 'This application does not exist, or it belongs to another company.',

@@ -39,7 +39,7 @@ export const peopleTexts = {
   people_lead: 'The officers and administrators of your authority. Give each person their own key.',
   people_elsewhere:
       'This server has no list of people for your key. Officers and administrators find it on their own ' +
-      'authority’s website, if its software is up to date.',
+      'authority’s website.',
   people_current: 'Current',
   people_former: 'Removed',
   people_none: 'There is nobody in this list.',

@@ -3,8 +3,7 @@ export const privacyTexts = {
   nav_privacy: 'Data protection',
   privacy_lead:
       'The personal data that your government’s server keeps. Other governments’ servers have no copy of these files.',
-  privacy_forbidden:
-      'Only administrators can use this page, on their own government’s server. That server needs a release later than 0.4.0.',
+  privacy_forbidden: 'Only administrators can use this page, on their own government’s server.',
   privacy_restored:
       'The office’s records were restored or replaced on {time}. Erased data may be back. Repeat every erasure that this page no longer lists.',
   privacy_inventory: 'Personal data on this server',

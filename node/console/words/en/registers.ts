@@ -115,7 +115,6 @@ export const registerTexts = {
   register_stopped_text:
       'Open each stopped certificate to decide what to do with the goods. You can download these rows and import them later.',
   register_changed: 'The ledger has changed since these rows were checked. Check them again, then sign.',
-  register_old_node: 'This node is too old to check a register of imports. Use a node with the current release.',
   register_node_behind: 'The node does not show the recorded certificates yet. Wait a moment, then sign again.',
   register_correct: 'Download rows with errors',
   register_actor: 'This row must be signed by another participant: {who}.',
