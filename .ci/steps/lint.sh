@@ -1,0 +1,52 @@
+# shellcheck shell=bash
+# The steps that check the source without running it.
+
+sources() { git ls-files -- '*.cc' '*.h' '*.ts' '*.mjs'; }
+python_sources() { { git ls-files -- '*.py' && git grep -l '^#!/usr/bin/env python'; } | sort -u; }
+
+step_format() {
+  sources | xargs clang-format-19 --dry-run -Werror || die "files are not formatted" "git ls-files '*.cc' '*.h' '*.ts' '*.mjs' | xargs clang-format-19 -i"
+  python_sources | xargs black --check --line-length 120 || die "Python files are not formatted" "black --line-length 120 FILE"
+  say "$({ sources && python_sources; } | wc -l) files are formatted"
+}
+
+step_scripts() {
+  local -a scripts
+  mapfile -t scripts < <(git ls-files | xargs grep -lE '^#!.*(/|ba)sh|^# shellcheck shell=bash')
+  shellcheck -x -P SCRIPTDIR "${scripts[@]}"
+  python_sources | xargs pyflakes3
+  python_sources | grep -v ^tests/ |
+    MYPYPATH=tests/lint xargs mypy --scripts-are-modules --ignore-missing-imports --cache-dir build/mypy
+  tsc -p node/console
+  python3 tests/lint/long_functions_test.py
+  { python_sources && git ls-files -- '*.ts'; } | xargs python3 tests/lint/long_functions.py
+  say "the linters and type checkers found no problems in shell, Python and TypeScript"
+}
+
+# Every other step uses unity builds or precompiled headers, which hide a missing include.
+prepare_includes() {
+  if can_skip lint; then return; fi
+  build dev kimberlite_generated
+  tests/lint/includes ${KIMBERLITE_FULL:+--all} ||
+    die "a source does not compile alone" "add the missing include, and check with tests/lint/includes FILE"
+}
+
+# The whole check runs in the background.
+step_includes() { :; }
+
+prepare_tidy() {
+  local linter=clang-tidy-19 compiler=clang++-19
+  if can_skip lint; then return; fi
+  # clang-tidy 21 and later skip system headers, which saves a third of the time. Debian 12 has only older versions.
+  if command -v micromamba >/dev/null && micromamba create -qyp build/linter -c conda-forge clang-tools=22 clang-22; then
+    linter=build/linter/bin/clang-tidy compiler=$PWD/build/linter/bin/clang++-22
+  fi
+  # clang-tidy can read only precompiled headers from the compiler of the same version.
+  cmake --preset tidy "-DCMAKE_CXX_COMPILER=$compiler" >/dev/null
+  build tidy kimberlite_generated product_headers test_headers
+  KIMBERLITE_JOBS=$(build_jobs) tests/lint/tidy "$linter" ${KIMBERLITE_FULL:+--all} ||
+    die "clang-tidy found problems" "fix them, and check with tests/lint/tidy $linter FILE"
+}
+
+# The whole check runs in the background.
+step_tidy() { :; }
