@@ -21,14 +21,25 @@ endforeach()
 set(sample_files "${CMAKE_BINARY_DIR}/generated/sample_files.cc")
 file(CONFIGURE OUTPUT "${sample_files}" @ONLY CONTENT "@sample_source@};\n")
 set_source_files_properties("${sample_files}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-add_library(kimberlite_cli STATIC ${cli_sources} "${CMAKE_BINARY_DIR}/generated/participant_list.cc" "${sample_files}")
+# Each unit that includes the option parser compiles much of it again, so those sources stay together.
+file(GLOB command_sources CONFIGURE_DEPENDS
+  commands/*.cc event/membership_fields.cc monitor/command_monitor.cc run.cc terminal/option_checks.cc)
+list(REMOVE_ITEM cli_sources ${command_sources})
+add_library(kimberlite_commands OBJECT ${command_sources})
+add_library(kimberlite_cli STATIC ${cli_sources} $<TARGET_OBJECTS:kimberlite_commands>
+  "${CMAKE_BINARY_DIR}/generated/participant_list.cc" "${sample_files}")
+# The client changes most often. Its units are small, so that an edit is compiled and tested within a minute.
+set_target_properties(kimberlite_commands PROPERTIES UNITY_BUILD_BATCH_SIZE 9)
+set_target_properties(kimberlite_cli PROPERTIES UNITY_BUILD_BATCH_SIZE 25)
 # p11-kit accesses keys on PKCS#11 tokens. libbsd reads a passphrase without echo, and restores the terminal on any
 # signal.
-target_link_libraries(kimberlite_cli
-  PUBLIC kimberlite_proto kimberlite_registers kimberlite_ledger kimberlite_guidance kimberlite_tables kimberlite_console kimberlite_rpc Boost::headers
-    PkgConfig::p11kit
-  PRIVATE kimberlite_warnings OpenSSL::SSL CURL::libcurl CLI11::CLI11 tomlplusplus::tomlplusplus gRPC::grpc++ PkgConfig::bsd
-    Threads::Threads absl::hash absl::time prometheus-cpp::core)
+foreach(library kimberlite_cli kimberlite_commands)
+  target_link_libraries(${library}
+    PUBLIC kimberlite_proto kimberlite_registers kimberlite_ledger kimberlite_guidance kimberlite_tables kimberlite_console
+      kimberlite_rpc Boost::headers PkgConfig::p11kit
+    PRIVATE kimberlite_warnings OpenSSL::SSL CURL::libcurl CLI11::CLI11 tomlplusplus::tomlplusplus gRPC::grpc++
+      PkgConfig::bsd Threads::Threads absl::hash absl::time prometheus-cpp::core)
+endforeach()
 
 add_executable(kimberlite main.cc)
 target_link_libraries(kimberlite PRIVATE kimberlite_warnings kimberlite_commit kimberlite_cli)

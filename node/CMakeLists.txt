@@ -106,6 +106,8 @@ add_custom_target(kimberlite_console_source DEPENDS "${console_folder}/console.c
 add_dependencies(kimberlite_generated kimberlite_console_source)
 add_library(kimberlite_console STATIC console/pages.cc "${console_folder}/console.cc")
 target_link_libraries(kimberlite_console PUBLIC kimberlite_proto PRIVATE kimberlite_warnings)
+# The embedded files are very long strings, and the Arabic texts contain marks for the direction of writing.
+set_source_files_properties("${console_folder}/console.cc" PROPERTIES COMPILE_OPTIONS -w)
 
 file(GLOB api_sources CONFIGURE_DEPENDS api/*.cc api/http/*.cc api/http/internal/*.cc api/openapi/*.cc)
 # Embeds the schemas of the OpenAPI document that no protobuf message defines.

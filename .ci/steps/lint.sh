@@ -43,7 +43,7 @@ prepare_tidy() {
   fi
   # clang-tidy can read only precompiled headers from the compiler of the same version.
   cmake --preset tidy "-DCMAKE_CXX_COMPILER=$compiler" >/dev/null
-  build tidy kimberlite_generated product_headers test_headers
+  build tidy kimberlite_generated computing_headers coordinating_headers test_headers
   KIMBERLITE_JOBS=$(build_jobs) tests/lint/tidy "$linter" ${KIMBERLITE_FULL:+--all} ||
     die "clang-tidy found problems" "fix them, and check with tests/lint/tidy $linter FILE"
 }

@@ -16,6 +16,10 @@ if(KIMBERLITE_MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 
+# By default, GCC collects garbage whenever its heap has doubled, which takes a tenth of its time. With this setting, it
+# first does so at 2 GiB. build_jobs in deploy/lib/common.sh allows for that memory.
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
+
 # Make __FILE__ relative to the repository root, so that assertion messages do not depend on the checkout's path.
 add_compile_options(-ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
 

@@ -8,10 +8,13 @@ foreach(pair IN LISTS FILES)
   string(REPLACE "=" ";" pair "${pair}")
   list(GET pair 0 path)
   list(GET pair 1 file)
-  file(READ "${file}" bytes HEX)
-  string(REGEX REPLACE "(..)" "0x\\1," bytes "${bytes}")
-  string(APPEND bytes_of_all "static const unsigned char file${number}[] = {${bytes}0};\n")
-  string(APPEND table "{\"${path}\", {reinterpret_cast<const char*>(file${number}), sizeof(file${number}) - 1}},\n")
+  # A string compiles many times faster than a list of numbers. The assertion fails if a byte was lost on the way, as a
+  # carriage return would be.
+  file(READ "${file}" text)
+  file(SIZE "${file}" size)
+  string(APPEND bytes_of_all "static const char file${number}[] = R\"embedded(${text})embedded\";\n"
+    "static_assert(sizeof(file${number}) - 1 == ${size}, \"${path} must be text with LF line ends\");\n")
+  string(APPEND table "{\"${path}\", {file${number}, ${size}}},\n")
   math(EXPR number "${number} + 1")
 endforeach()
 string(REGEX REPLACE "([a-z]+)\\.ts" "\"\\1\"" pages "${PAGES}")

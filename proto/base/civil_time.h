@@ -10,7 +10,8 @@
 
 namespace kimberlite {
 
-inline constexpr std::int64_t kDayMs = 24LL * 3600 * 1000;
+inline constexpr std::int64_t kHourMs = 3600LL * 1000;
+inline constexpr std::int64_t kDayMs = 24 * kHourMs;
 
 /// Parses a date such as "2007-01-31" into days since 1970-01-01. Fails with BAD_DATES for any other format, and for
 /// days that do not exist.

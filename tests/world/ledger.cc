@@ -26,8 +26,6 @@
 namespace kimberlite::test {
 namespace {
 
-constexpr std::int64_t kHourMs = 3600 * 1000;
-
 /// Returns the genesis entry for an additional office of EC.
 boost::json::object genesis_office_entry(const std::string& holder, boost::json::object fields) {
   fields["holder"] = holder;

@@ -20,7 +20,6 @@
 namespace kimberlite::ledger {
 namespace {
 
-constexpr std::int64_t kHourMs = 3'600'000;
 /// The most revisions of one record. The limit leaves space in its history for other parties.
 constexpr std::uint32_t kRevisionsMax = 8;
 

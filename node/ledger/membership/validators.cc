@@ -16,7 +16,6 @@
 namespace kimberlite::ledger {
 namespace {
 
-constexpr std::int64_t kHourMs = 3'600'000;
 /// How many changes a participant can make ahead of time: one to replace a machine that is lost just after a change,
 /// and one to correct a mistake in that replacement.
 constexpr std::int64_t kEarlyNodeChangesMax = 2;

@@ -12,6 +12,7 @@
 #include "cli/nodes/http_get.h"
 #include "node/net/hello.h"
 #include "node/runtime/core/core.h"
+#include "proto/base/civil_time.h"
 #include "tests/cluster/chaos/node_clock.h"
 #include "tests/cluster/harness/byzantine_peer.h"
 #include "tests/cluster/harness/cluster_test.h"
@@ -65,7 +66,6 @@ TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
 }
 
 TEST(Warnings, WrongClockIsReportedByItsNodeAndByPeers) {
-  constexpr std::int64_t kHourMs = 3'600'000;
   DaemonNetwork network({});
   auto clock = test::must(chaos::NodeClock::make(network.folder() / "clock"));
   network.set_launch("AE", {.environment = clock->environment()});

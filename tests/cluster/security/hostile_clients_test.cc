@@ -20,6 +20,7 @@
 #include "node/api/counted_response.h"
 #include "node/api/grpc_server.h"
 #include "node/api/watch_reactor.h"
+#include "proto/base/civil_time.h"
 #include "proto/messages/envelope.h"
 #include "proto/messages/strict.h"
 #include "tests/cluster/harness/cluster_test.h"
@@ -32,7 +33,6 @@
 namespace kimberlite::cluster {
 namespace {
 
-constexpr std::int64_t kHourMs = 3'600'000;
 constexpr const char* kSubmit = "/kimberlite.v1.Ledger/Submit";
 constexpr const char* kGetGenesis = "/kimberlite.v1.Node/GetGenesis";
 constexpr const char* kWatch = "/kimberlite.v1.Ledger/Watch";

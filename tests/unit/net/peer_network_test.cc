@@ -14,6 +14,7 @@
 #include "node/net/frame.h"
 #include "node/net/hello.h"
 #include "node/net/internal/wall_clock.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/release.h"
 #include "tests/unit/net/raw_peer.h"
 #include "tests/unit/net/test_node.h"
@@ -178,7 +179,6 @@ TEST_F(PeerNetworkTest, APeersClockIsMeasured) {
   TestNode listening(listener_, only_initiator());
   RawPeer peer(listening.port());
   ASSERT_TRUE(peer.handshake(initiator_));
-  constexpr std::int64_t kHourMs = 3'600'000;
   peer.write_frame(encode_hello(test_chain_id(), node_software(), TimeMs{wall_clock_now().value - kHourMs}, 0));
   ASSERT_TRUE(listening.wait_connects(1));
   EXPECT_LT(listening.hellos()[0].clock_offset_ms, -kHourMs + 60'000);

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "node/runtime/peers/codec.h"
+#include "proto/base/civil_time.h"
 #include "tests/unit/runtime/core_harness.h"
 #include "tests/world/must.h"
 
@@ -19,8 +20,6 @@ namespace kimberlite::runtime {
 namespace {
 
 using consensus::VoteKind;
-
-constexpr std::int64_t kHourMs = 3'600'000;
 
 std::vector<EnvelopePtr> envelopes(CoreHarness& harness, std::uint64_t count) {
   std::vector<EnvelopePtr> out;
