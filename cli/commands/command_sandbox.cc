@@ -98,8 +98,8 @@ Result<void> check_sandbox_base_port(const GlobalOptions& home, std::uint16_t ba
   const std::string existing = first->node_address().substr(first->node_address().rfind(':') + 1);
   if (existing == std::to_string(base_port)) return {};
   return fail(Reason::BAD_REQUEST, "--base-port",
-              "the sandbox in " + home.home + " was created with base port " + existing +
-                  ", and keeps its ports. Omit --base-port to resume it, or choose another folder with --out.");
+              "the sandbox in " + home.home + " was created with base port " + existing + ", and keeps its ports",
+              "Omit --base-port to resume it, or choose another folder with --out.");
 }
 
 bool sandbox_has_sample(const std::filesystem::path& folder) {

@@ -12,6 +12,7 @@ import functools
 import os
 import re
 import sys
+from collections.abc import Iterator
 
 # Maps each module to the other modules whose headers it may include. A file belongs to its deepest enclosing module.
 PROTOCOL = {"proto/base", "proto"}
@@ -244,6 +245,25 @@ def version_comparison(operators):
 VERSION_COMPARISON = version_comparison(r"[<>]=?|[=!]==?")
 SQL_VERSION_COMPARISON = version_comparison(r"[<>!]=|<>|==?|[<>]|IN\s*\(|BETWEEN")
 
+# Each entry has the folder that it applies to, a forbidden pattern, and the advice.
+WORDING_RULES = [
+    (
+        LEDGER,
+        re.compile(r'(?:(?:\.|->)set_\w+|\bstore_certificate)\([^;"]*(?:"[^" ]* |\bmessage\.(?:text|cause|sentences))'),
+        "a record may contain only the sentences of node/ledger/stored_sentences.h",
+    ),
+    (
+        "",
+        re.compile(r"\bmessage\.(?:text|cause|sentences)\(\)(?:\.(?:contains|r?find|starts_with|ends_with)| [=!]=)"),
+        "test the error's reason, system code or remedy, and not its words",
+    ),
+    (
+        "",
+        re.compile(r'\bfail\(\s*Reason::\w+,[^,;]+,(?:\s*"[^"]*")*\s*"[^"]*[^".][.?]"\)'),
+        "end the cause without a full stop, and give the remedy as a further argument",
+    ),
+]
+
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 IMPORT = re.compile(r"""(?:from|import)\s*\(?'(\.[^']+)'""")
 LINK = re.compile(r"\]\(([^)\s]+)\)")
@@ -454,6 +474,14 @@ def citation_violations(root, lines):
                 yield number, "dead-link", f"{page} does not exist"
 
 
+def wording_violations(path: str, text: str) -> Iterator[tuple[int, str, str]]:
+    if module_of(path) is None:
+        return
+    for folder, pattern, advice in WORDING_RULES:
+        for found in pattern.finditer(text if path.startswith(folder) else ""):
+            yield text.count("\n", 0, found.start()) + 1, "wording", advice
+
+
 def findings(root):
     """Returns every violation in the tree."""
     violations = []
@@ -471,6 +499,7 @@ def findings(root):
         if path.endswith(SOURCE_SUFFIXES):
             found += include_violations(path, lines)
             found += durability_violations(path, text)
+            found += wording_violations(path, text)
             includes += ledger_includes(path, lines)
         if path.endswith(SOURCE_SUFFIXES + (".sql", ".ts", ".mjs")):
             found += rules_version_violations(path, text)

@@ -41,6 +41,12 @@ class BadTrees(unittest.TestCase):
     def assert_breaks(self, rule, path, text):
         self.assertEqual(self.rules_broken_by({path: text}), [rule])
 
+    def test_wording_reaches_neither_the_state_nor_a_decision(self):
+        self.assert_breaks("wording", "node/ledger/a.cc", 'record.set_cause(concat({"held by ", code}));\n')
+        self.assert_breaks("wording", "node/ledger/a.cc", "store_certificate(context, one, error.message.text());\n")
+        self.assert_breaks("wording", "storage/a.cc", 'if (error.message.text().contains("full")) return;\n')
+        self.assert_breaks("wording", "storage/a.cc", 'return fail(Reason::STORE_IO, "", "it is full. Empty it.");\n')
+
     def test_good_tree_passes(self):
         self.assertEqual(
             self.rules_broken_by(
