@@ -1,12 +1,11 @@
 # Tests that the manual is true. The runbooks need the installed package, so tests/package runs those.
 set(manual "${CMAKE_SOURCE_DIR}/deploy/manual")
 
-# Every sandbox tries the default ports first, so only one of these tests runs at a time.
 foreach(page IN ITEMS tutorial guides/officers-command-line guides/corrections guides/registers guides/statistics
         guides/traders guides/auditors guides/governance guides/documents guides/few-governments guides/origins)
   get_filename_component(name "${page}" NAME)
   add_test(NAME manual.${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/manual.py" run "${manual}/${page}.md" "${CMAKE_BINARY_DIR}")
-  set_tests_properties(manual.${name} PROPERTIES LABELS manual RESOURCE_LOCK sandbox TIMEOUT 600)
+  set_tests_properties(manual.${name} PROPERTIES LABELS manual)
 endforeach()
 
 add_test(NAME manual.reference COMMAND "${manual}/generate" --check "${CMAKE_BINARY_DIR}")

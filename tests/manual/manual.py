@@ -22,9 +22,13 @@ A comment on the line before a step changes how it is run:
 This comment stands alone, where a page tells its reader to start a sandbox:
 
     <!-- test: sandbox OPTIONS --> the tutorial's steps that start a sandbox run here, with these options, if any
+
+The tutorial's sandbox takes the default ports. On other pages, commands that create a network get --base-port with
+reserved ports, so that all pages can run at the same time.
 """
 
 import dataclasses
+import functools
 import os
 import re
 import signal
@@ -33,13 +37,15 @@ import sys
 import tempfile
 import time
 
-STEP_SECONDS_MAX = 120
-RETRY_SECONDS_MAX = 30
+# Only a failing step reaches these limits, so they allow for a busy machine.
+STEP_SECONDS_MAX = 300
+RETRY_SECONDS_MAX = 90
 DIRECTIVE = re.compile(r"<!-- test: (background|retry|exit \d+|skip, .+) -->")
 SANDBOX = re.compile(r"<!-- test: sandbox((?: --[a-z-]+)*) -->")
 TUTORIAL = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../deploy/manual/tutorial.md")
 SANDBOX_HEADING = "2. Start a test network"
 LOCAL_ADDRESS = re.compile(r"127\.0\.0\.1:\d+")
+CREATES_NETWORK = re.compile(r"\bkimberlite (?:sandbox start|network create)\b")
 VARYING = [
     (re.compile(r"\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z| UTC)?)?"), "<time>"),
     (re.compile(r"\b[0-9a-f]{12,}\b|\b[0-9a-f]{4}(?:[ -][0-9a-f]{4}){3,}\b"), "<hash>"),
@@ -124,8 +130,10 @@ def check_output(step, actual):
 class Terminal:
     """Runs steps in one folder. Variables and the working directory carry over from step to step."""
 
-    def __init__(self, folder, build):
+    def __init__(self, folder, build, uses_default_ports):
         self.folder = folder
+        self.build = build
+        self.uses_default_ports = uses_default_ports
         self.state = os.path.join(folder, "shell-state")
         self.background = []
         self.addresses = {}  # Maps each local address on the page to the one that is actually in use.
@@ -139,8 +147,20 @@ class Terminal:
         with open(self.state, "w", encoding="utf-8") as file:
             file.write(f"cd '{folder}/work'\n")
 
+    @functools.cached_property
+    def base_port(self) -> int:
+        """The first port of a range that no other test uses until close()."""
+        program = f"{self.build}/tests/cluster/reserve_ports"
+        process = subprocess.Popen([program], stdout=subprocess.PIPE, start_new_session=True)
+        self.background.append(process)
+        assert process.stdout
+        with process.stdout as output:
+            return int(output.readline())
+
     def start(self, step, output, keeps_state):
         commands = LOCAL_ADDRESS.sub(lambda found: self.addresses.get(found[0], found[0]), step.commands)
+        if not self.uses_default_ports:
+            commands = CREATES_NETWORK.sub(lambda found: f"{found[0]} --base-port {self.base_port}", commands)
         save = f"""trap '{{ export -p; printf "cd %q\\n" "$PWD"; }} >"{self.state}"' EXIT\n""" if keeps_state else ""
         return subprocess.Popen(
             ["bash", "-c", f"source '{self.state}'\n{save}set -aeo pipefail\n{commands}"],
@@ -202,7 +222,7 @@ def run_page(page, build, shows_output=False):
     if not steps:
         raise Mismatch(f"{page} has no steps")
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
-        terminal = Terminal(folder, os.path.abspath(build))
+        terminal = Terminal(folder, os.path.abspath(build), uses_default_ports=os.path.samefile(page, TUTORIAL))
         try:
             for step in steps:
                 try:
