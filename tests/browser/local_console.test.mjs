@@ -1,7 +1,6 @@
 // Tests the local console (`kimberlite console`), which serves the pages on an officer's machine and signs with its
 // home's keys.
 import assert from 'node:assert/strict';
-import {execFileSync} from 'node:child_process';
 import {createHmac} from 'node:crypto';
 import {once} from 'node:events';
 import {readFileSync, writeFileSync} from 'node:fs';
@@ -14,6 +13,7 @@ import {fillCertificate} from './support/certificate_form.mjs';
 import {LocalConsole, selectKey} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
 import {keyFile} from './support/office.mjs';
+import {readTexts} from './support/pdf.mjs';
 import {until} from './support/wait.mjs';
 
 const network = await startNetwork({validators: ['BW']});
@@ -48,7 +48,7 @@ test('an officer signs without opening a key file', async () => {
   // A printed preview must not be mistaken for a certificate.
   const paper = join(network.home, 'draft.pdf');
   writeFileSync(paper, await browser.print());
-  const printed = execFileSync('pdftotext', ['-raw', paper, '-'], {encoding: 'utf8'});
+  const printed = readTexts(paper).join('');
   assert.match(printed, /D\s*R\s*A\s*F\s*T/, 'the sheet must have a watermark');
   assert.doesNotMatch(printed, /Work queue|Continue/, 'the surrounding page must not be printed');
   await browser.click('.review button.primary');

@@ -1,4 +1,4 @@
-// Tests printing on preprinted forms, by measuring positions in the PDF with an independent program (pdftotext). Also
+// Tests printing on preprinted forms, by measuring positions in the PDF with an independent program (poppler). Also
 // tests the printed import confirmation.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
@@ -10,6 +10,7 @@ import {Browser} from '../support/browser.mjs';
 import {languages} from '../support/full_run.mjs';
 import {startNetwork} from '../support/network.mjs';
 import {issue, keyFile, rowsAt, send} from '../support/office.mjs';
+import {inkOf, readPages, readTexts} from '../support/pdf.mjs';
 import {enterConsignees, enterOwnNames, openOriginals, printPages} from '../support/printing.mjs';
 import {readQrCode} from '../support/qr_code.mjs';
 import {until} from '../support/wait.mjs';
@@ -24,9 +25,9 @@ const long = 'IN-0000804';
 const largest = 'IN-0000805';
 const unnamed = 'IN-0000806';
 const savedForm = join(folder, 'IN.form.json');
+const sheetFile = join(folder, 'sheet.pdf');
 /// The later tests need English.
 const englishLast = languages.toReversed();
-const mmPerPoint = 25.4 / 72;
 let browser;
 
 before(async () => {
@@ -43,20 +44,10 @@ after(async () => browser?.close());
 
 /// Prints the page, which must fit one sheet. Returns the sheet's size and each word's position, in millimetres.
 async function printed() {
-  const file = join(folder, 'sheet.pdf');
-  writeFileSync(file, await browser.print({usesPageSize: true}));
-  assert.match(execFileSync('pdfinfo', [file], {encoding: 'utf8'}), /^Pages: +1$/m);
-  const text = execFileSync('pdftotext', ['-bbox', file, '-'], {encoding: 'utf8'});
-  const [, width, height] = text.match(/<page width="([\d.]+)" height="([\d.]+)"/).map((value) => value * mmPerPoint);
-  const words = [...text.matchAll(/<word xMin="([\d.]+)" yMin="([\d.]+)" xMax="([\d.]+)" yMax="([\d.]+)">([^<]*)</g)];
-  return {
-    width,
-    height,
-    words: words.map(([, ...found]) => {
-      const [left, top, right, bottom] = found.map((value) => value * mmPerPoint);
-      return {word: found[4], left, top, right, bottom};
-    })
-  };
+  writeFileSync(sheetFile, await browser.print({usesPageSize: true}));
+  const pages = readPages(sheetFile);
+  assert.equal(pages.length, 1);
+  return pages[0];
 }
 
 function assertNear(found, wanted, what) {
@@ -66,7 +57,7 @@ function assertAt({words}, text, left, top) {
   const one = words.find(({word}) => word === text);
   assert.ok(one, `${text} is printed: ${words.map(({word}) => word).join(' ')}`);
   assertNear(one.left, left, `${text} from the left`);
-  assertNear(one.top, top, `${text} from the top`);
+  assertNear(inkOf(sheetFile, one).top, top, `${text} from the top`);
 }
 
 const put = (what, value) => browser.enter(`[aria-label="${what}"]`, String(value));
@@ -215,7 +206,7 @@ test('a phone reads the longest code at the smallest size that the page allows',
   await openOriginals(browser);
   await printed();
   const picture = join(folder, 'sheet');
-  execFileSync('pdftoppm', ['-r', '300', '-png', '-singlefile', join(folder, 'sheet.pdf'), picture]);
+  execFileSync('pdftoppm', ['-r', '300', '-png', '-singlefile', sheetFile, picture]);
   const code = readQrCode(`${picture}.png`);
   assert.match(code, new RegExp(`/#${long}\\.[\\w-]{800,}$`, 'm'));
 });
@@ -271,7 +262,28 @@ test('an officer enters the consignee, whom both kinds of form then name', async
   await openOnForm(unnamed);
   const sheet = await printed();
   assertAt(sheet, 'Example', 20, 40);
-  assert.ok(sheet.words.find(({word}) => word === 'Antwerp').bottom < 50.5, 'the address ends above the next field');
+  const lastWord = sheet.words.find(({word}) => word === 'Antwerp');
+  assert.ok(inkOf(sheetFile, lastWord).bottom < 50.5, 'the address ends above the next field');
+});
+
+test('the computer’s font moves a field by less than half a millimetre', async () => {
+  await useLayout(layoutOf({number: [20, 40, 50], importer: [20, 60, 80]}));
+  await openOnForm(number);
+  // Every machine has DejaVu Sans, so it also stands in for fonts with other metrics. A missing font falls back to it.
+  await browser.run(async () => {
+    for (const [name, ascentOverride, descentOverride] of [['Tall', '107%', '29%'], ['Short', '85%', '15%']])
+      document.fonts.add(await new FontFace(name, 'local("DejaVu Sans")', {ascentOverride, descentOverride}).load());
+  });
+  const baselines = {};
+  for (const font of ['DejaVu Sans', 'DejaVu Serif', 'Tall', 'Short', 'Inter', 'Noto Sans', 'Liberation Sans']) {
+    await browser.run('document.querySelector(".own-form").style.fontFamily = arguments[0]', `${font}, DejaVu Sans`);
+    const sheet = await printed();
+    assertAt(sheet, number, 20, 40);
+    assert.match(readTexts(sheetFile)[0], /European Community/, font);
+    baselines[font] = inkOf(sheetFile, sheet.words.find(({word}) => word === number)).bottom;
+  }
+  const found = Object.values(baselines);
+  assert.ok(Math.max(...found) - Math.min(...found) < 0.5, JSON.stringify(baselines));
 });
 
 test('a small layout without the company fields opens unchanged, also after an edit', async () => {

@@ -5,6 +5,7 @@ import {join} from 'node:path';
 
 import {network, request} from './network.mjs';
 import {keyFile, rowsAt} from './office.mjs';
+import {readTexts} from './pdf.mjs';
 import {readQrCode} from './qr_code.mjs';
 
 /// The resolution of a scanner, or of a phone held over the whole page.
@@ -44,10 +45,10 @@ export async function printPages(browser, paper = 'A4') {
   const onLetter = async () => Buffer.from((await browser.command('Page.printToPDF', {})).data, 'base64');
   writeFileSync(file, await (paper === 'A4' ? browser.print() : onLetter()));
   const scan = () => {
-    execFileSync('pdftoppm', ['-r', String(dotsPerInch), '-gray', '-singlefile', file, file]);
+    execFileSync('pdftoppm', ['-q', '-r', String(dotsPerInch), '-gray', '-singlefile', file, file]);
     return readQrCode(`${file}.pgm`);
   };
-  return {pages: execFileSync('pdftotext', ['-raw', file, '-'], {encoding: 'utf8'}).split('\f').slice(0, -1), scan};
+  return {pages: readTexts(file), scan};
 }
 
 /// Returns the address in the QR code for a certificate's latest `action`, made from the first bundle of a public log.
