@@ -97,21 +97,17 @@ test('the console has a title and a text for the concern of every case', () => {
     assert.ok(texts[`concern_title_${code}`] && texts[`concern_text_${code}`], code);
 });
 
-test('the list of certificates, and each certificate’s page and check', async () => {
+test('the list of certificates, and each certificate’s check', async () => {
   await signIn('EC');
   await open('/certificates?limit=100', 'main tbody');
   await browser.see('These totals include any void, expired and replaced certificates.');
   for (const one of casesExcept(notCertificates)) assertShown(one, await shownIn('main tbody tr', one.number));
   for (const one of casesExcept(notCertificates)) {
-    await open(`/certificate/${one.number}`, '.stages');
-    const page = await shownIn('main');
-    assertShown(one, page);
     await open(`/#${one.number}`, '.verdict small');
     const check = await shownIn('.hero');
     assertShown(one, check);
     if (one.level === 'stop' || one.level === 'check') assert.equal(await count('.verdict.green'), 0, one.number);
-    if (one.level === 'stop')
-      assert.doesNotMatch(page.text + check.text, /exporting country has confirmed/, one.number);
+    if (one.level === 'stop') assert.doesNotMatch(check.text, /exporting country has confirmed/, one.number);
   }
 });
 
@@ -199,9 +195,21 @@ test('the form and the review of a batch of receipts', async () => {
   await assertBatch(some);
 });
 
+/// The cases whose certificate's page has been checked. Most reviews start on that page, which is costly to draw.
+const checkedPages = new Set();
+
+/// Opens the page of a case's certificate, and asserts that it shows the concerns.
+async function openCertificate(one) {
+  await open(`/certificate/${one.number}`, '.stages');
+  const page = await shownIn('main');
+  assertShown(one, page);
+  if (one.level === 'stop') assert.doesNotMatch(page.text, /exporting country has confirmed/, one.number);
+  checkedPages.add(one);
+}
+
 /// Opens the review of a receipt for the declared figures.
-async function reviewReceipt(number, more = {}) {
-  await open(`/certificate/${number}`, '.stages');
+async function reviewReceipt(one, more = {}) {
+  await openCertificate(one);
   await browser.act('receipt.confirm');
   for (const [name, value] of Object.entries({weight_centicarats: '100', parcels: '2', ...more}))
     await browser.type(`form.event [name=${name}]`, value);
@@ -221,9 +229,14 @@ test('the review of one receipt, in which a stop needs a decision', async () => 
   for (const one of casesExcept({...notArriving, banned: 'The ledger refuses the receipt, so it has no review.'})) {
     // The ledger itself asks for a reason for this stop, and giving one is the decision.
     const isDecided = one.code === 'presented_twice';
-    await reviewReceipt(one.number, isDecided ? {cause: 'The exporter says that ours is genuine'} : {});
+    await reviewReceipt(one, isDecided ? {cause: 'The exporter says that ours is genuine'} : {});
     await assertReview(one, isDecided);
   }
+});
+
+test('the pages of the certificates that have no review of a receipt', async () => {
+  for (const one of casesExcept(notCertificates))
+    if (!checkedPages.has(one)) await openCertificate(one);
 });
 
 test('the stock, the picker and the form of a re-export', async () => {
@@ -307,10 +320,10 @@ test('the queue, the batch and the review of shipments', async () => {
     await browser.press('Continue');
     await assertBatch(some);
     // The ledger refuses to ship goods with either of the stops, so they have no review, and the expired one no task.
-    for (const one of some.filter(({code}) => code !== 'expired')) {
-      await open('/today?list=to_ship', '.tasks tbody');
-      assertShown(one, await shownIn('.tasks tbody tr', one.number));
-      if (one.level === 'stop') continue;
+    const tasks = some.filter(({code}) => code !== 'expired');
+    if (tasks.length > 0) await open('/today?list=to_ship', '.tasks tbody');
+    for (const one of tasks) assertShown(one, await shownIn('.tasks tbody tr', one.number));
+    for (const one of tasks.filter(({level}) => level !== 'stop')) {
       await open(`/certificate/${one.number}`, '.stages');
       await browser.act('cert.ship');
       await browser.type('form.event [name=seals]', 'S-1');

@@ -44,12 +44,15 @@ const paths = {
   closed_by_review: [...lost, close('IN'), close('EC')],
 };
 let browser;
+/// Shows the receipts that are scanned. Only this browser paints, which costs much CPU time.
+let screen;
 let last = 2_000;
 
 before(async () => {
-  browser = await Browser.open({paints: true});
+  browser = await Browser.open();
+  screen = await Browser.open({paints: true});
 });
-after(async () => browser?.close());
+after(() => Promise.all([browser?.close(), screen?.close()]));
 
 function newNumber(prefix = 'IN') {
   return `${prefix}-${String(++last).padStart(7, '0')}`;
@@ -70,7 +73,7 @@ async function open(address) {
   await browser.find('.verdict small, #receipt-result .verdict');
 }
 const type = (number) => open(`http://${nodes.IN}/#${number}`);
-const scan = () => scanPage(browser, join(network.home, 'verdict.png'));
+const scan = () => scanPage(screen, join(network.home, 'verdict.png'));
 const verdictText = () => browser.run('return document.querySelector(".verdict").innerText');
 
 const verdictShown = () => browser.run('return document.querySelector(".verdict").className');
@@ -161,7 +164,7 @@ async function receiptCode(number, centicarats) {
     const rows = await rowsAt(nodes.IN, `certificates?number=${number}`);
     return rows[0]?.received_centicarats === centicarats;
   });
-  await browser.go(`http://${nodes.IN}/paper/${number}?receipt`);
+  await screen.go(`http://${nodes.IN}/paper/${number}?receipt`);
   return scan();
 }
 
@@ -188,7 +191,6 @@ test('the QR code of a receipt neither clears goods nor orders them held', async
 
 test('the border verdict leads the holder of a receipt to its own check', async () => {
   const number = certificateIn('confirmed');
-  await receiptCode(number, 150_000);
   await type(number);
   assert.match(await verdictText(), /^ALREADY USED[^]*for border officers only\. Do you have an import receipt\?/);
   await browser.press('Verify an import receipt');
@@ -225,7 +227,6 @@ test('the QR code of a receipt shows the total after a supplement', async () => 
 
 test('the QR code of a certificate is not accepted as a receipt', async () => {
   const number = certificateIn('confirmed');
-  await receiptCode(number, 150_000);
   await open((await codeFromLog(nodes.IN, number)).replace('/#', '/receipt/#'));
   assert.match(await verdictText(), /^Not a receipt/);
 });
