@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Asks every surface that needs no browser about every kind of concern, before and after the concern ends.
 
-    agreement.py CLI BROKEN_CLI HOME [mixed]
+    agreement.py RUN_COMMANDS BROKEN_CLI HOME [mixed]
 
 Each cell of the table must show the concern, or be declared as not applicable. BROKEN_CLI is a client whose reviews
 ignore one kind of concern, which this test must notice. The browser tests ask the pages, and the mail tests the e-mails.
@@ -11,6 +11,7 @@ import base64
 import hashlib
 import json
 import re
+import subprocess
 import sys
 import urllib.request
 from functools import cache
@@ -33,6 +34,25 @@ REEXPORT = {
 DRY_RUN_EXITS, CHECK_EXITS = (0, 1), (0, 2, 6)
 BUNDLE_ENTRIES = 256
 open_url = urllib.request.build_opener(urllib.request.ProxyHandler({})).open
+
+
+class InProcessNetwork(Network):
+    """Runs all commands in one process of run_commands.cc."""
+
+    def __init__(self, program: str, home: str, name: str | None) -> None:
+        super().__init__(program, home, name)
+        self._process = subprocess.Popen([program], stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8")
+
+    def _execute(self, words: list[str]) -> subprocess.CompletedProcess[str]:
+        print(json.dumps(words), file=self._process.stdin, flush=True)
+        assert self._process.stdout
+        response = self._process.stdout.readline()
+        assert response, f"{words} ended the client with status {self._process.wait()}"
+        return subprocess.CompletedProcess(words, *json.loads(response))
+
+    def close(self) -> None:
+        self._process.communicate()
+        assert self._process.returncode == 0, f"the client ended with status {self._process.returncode}"
 
 
 class NotApplicable(Exception):
@@ -292,8 +312,8 @@ def check_no_spelling_clears_goods(network):
             assert assessed(other) == assessed(number), other
 
 
-def main(cli, broken_cli, home, name=None):
-    network = Network(cli, home, name)
+def main(run_commands, broken_cli, home, name=None):
+    network = InProcessNetwork(run_commands, home, name)
     network.cause_concerns()
     problems = list(disagreements(network, network.cases))
     check_visitor_learns_nothing_new(network)
@@ -309,6 +329,7 @@ def main(cli, broken_cli, home, name=None):
     ended = [{**case, "has_ended": True} for case in network.cases if case["code"] and "stays" not in case]
     # Ending a concern can move the goods on, so that no event is left to try.
     problems += disagreements(network, ended, ["public_check", "show", "verify", "trace", "task_list", "stock"])
+    network.close()
     if problems:
         sys.exit("\n\n".join(problems) + f"\n\n{len(problems)} cells disagree")
     print(f"{len(SURFACES)} surfaces agree about {len(network.cases)} cases")

@@ -28,10 +28,12 @@ class Network:
         settings = tomllib.loads((self.home / "nodes/EC/kimberlited.toml").read_text(encoding="utf-8"))
         self.url = "http://" + settings["listen"]["http"]
 
+    def _execute(self, words: list[str]) -> subprocess.CompletedProcess[str]:
+        return subprocess.run([self.cli, *words], stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+
     def run(self, *arguments, exits=(0,)):
         """Runs the command-line client, and returns the finished process."""
-        command = [self.cli, "--home", self.home, *arguments]
-        done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+        done = self._execute([str(word) for word in ("--home", self.home, *arguments)])
         assert done.returncode in exits, f"{arguments} exited with {done.returncode}:\n{done.stdout}{done.stderr}"
         return done
 
