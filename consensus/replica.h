@@ -30,7 +30,7 @@ struct Config {
 /// The state from which a replica starts. The runtime reads all of it from disk before sending anything.
 struct Recovered {
   BlockRef final_block;                           ///< at genesis: digest = chain id, height 0, view 0
-  std::optional<QuorumCertificate> finalization;  ///< for `final_block`; empty at the start of an epoch
+  std::optional<QuorumCertificate> finalization;  ///< for `final_block`; empty in a new epoch or a seeded store
   std::vector<BlockRef> bodies;                   ///< undecided blocks that are durable and were re-executed
   std::vector<JournalRecord> journal;             ///< every readable record of any epoch, oldest first
   std::vector<QuorumCertificate> certificates;    ///< this epoch's certificates saved by Actions::keep
@@ -72,7 +72,7 @@ class Replica {
   /// set that the block decided, and our index in that set.
   Actions begin_epoch(Config config, BlockRef closing, TimeMs now);
   [[nodiscard]] Epoch epoch() const;
-  /// Returns the view of the newest finalization. The replica needs no certificate of that view or an earlier one.
+  /// Returns the newest decided view that the replica has left. It needs no certificate of that view or an earlier one.
   [[nodiscard]] View final_view() const;
   [[nodiscard]] ReplicaStatus status() const;
 

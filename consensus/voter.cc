@@ -36,7 +36,11 @@ void Replica::Impl::count_vote(const Vote& vote) {
 void Replica::Impl::accept_certificate(const QuorumCertificate& certificate) {
   count_signers(certificate);
   const bool same_block = certificate.block == certificates_.final_block();
-  if (!certificates_.add(certificate)) return;
+  if (!certificates_.add(certificate)) {
+    // Rule 1 also holds for a decided view. A replica can still be in one if its log came without a finalization.
+    if (certificate.view >= view_) enter(View{certificate.view.value + 1}, certificate);
+    return;
+  }
   changed_ = true;
   if (certificate.kind != VoteKind::kNullify && certificate.view > tip_view_) {
     tip_view_ = certificate.view;

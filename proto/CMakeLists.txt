@@ -38,36 +38,26 @@ foreach(schema IN LISTS schemas)
   kimberlite_generate("${CMAKE_CURRENT_SOURCE_DIR}" ${schema} products)
   list(APPEND schema_sources ${products})
 endforeach()
-# Few events use these schemas, so they are a target of their own, which is optimized less.
-set(rare_schemas "/(assistance|contacts|controls|corrections|documents|meetings|motions|origin|papers|plans|reports|rescue|reviews|roll)\\.pb\\.cc$")
-set(rare_sources ${schema_sources})
-list(FILTER rare_sources INCLUDE REGEX "${rare_schemas}")
-set(frequent_sources ${schema_sources})
-list(REMOVE_ITEM frequent_sources ${rare_sources})
-add_custom_target(kimberlite_schema_sources DEPENDS ${schema_sources})
-add_library(kimberlite_rare_schemas OBJECT ${rare_sources})
-add_library(kimberlite_schema STATIC ${frequent_sources} $<TARGET_OBJECTS:kimberlite_rare_schemas>)
+add_library(kimberlite_schema STATIC ${schema_sources})
 # All generated sources use the same two file-local names, so a unity build renames them.
-set_target_properties(kimberlite_schema kimberlite_rare_schemas PROPERTIES UNITY_BUILD_UNIQUE_ID SCHEMA_ID
+set_target_properties(kimberlite_schema PROPERTIES UNITY_BUILD_BATCH_SIZE 20 UNITY_BUILD_UNIQUE_ID SCHEMA_ID
   UNITY_BUILD_CODE_BEFORE_INCLUDE [[
 #include <boost/preprocessor/cat.hpp>
 #include <google/protobuf/generated_message_reflection.h>
 #define schemas BOOST_PP_CAT(schemas_, SCHEMA_ID)
 #define file_default_instances BOOST_PP_CAT(file_default_instances_, SCHEMA_ID)]])
-foreach(library kimberlite_schema kimberlite_rare_schemas)
-  add_dependencies(${library} kimberlite_schema_sources)
-  target_include_directories(${library} SYSTEM PUBLIC "${generated}")
-  target_link_libraries(${library} PUBLIC protobuf::libprotobuf)
-endforeach()
+target_include_directories(kimberlite_schema SYSTEM PUBLIC "${generated}")
+target_link_libraries(kimberlite_schema PUBLIC protobuf::libprotobuf)
 
 # The gRPC stubs are a separate library, so that only gRPC users compile their headers.
 kimberlite_generate("${CMAKE_CURRENT_SOURCE_DIR}" service service_sources GRPC)
 add_library(kimberlite_rpc STATIC ${service_sources})
+set_target_properties(kimberlite_rpc PROPERTIES UNITY_BUILD OFF)
 target_link_libraries(kimberlite_rpc PUBLIC kimberlite_schema gRPC::grpc++)
 
 # Do not instrument protoc's output: with ASan and UBSan it takes longer to compile than the whole ledger.
 if(KIMBERLITE_SANITIZE MATCHES address)
-  foreach(library kimberlite_schema kimberlite_rare_schemas kimberlite_rpc)
+  foreach(library kimberlite_schema kimberlite_rpc)
     target_compile_options(${library} PRIVATE -fno-sanitize=${KIMBERLITE_SANITIZE})
   endforeach()
 endif()

@@ -37,7 +37,7 @@ class Replica::Impl {
   Actions step(const Input& input, TimeMs now);
   [[nodiscard]] ReplicaStatus status() const;
   [[nodiscard]] Epoch epoch() const { return config_.epoch; }
-  [[nodiscard]] View final_view() const { return certificates_.final_view(); }
+  [[nodiscard]] View final_view() const { return std::min(certificates_.final_view(), View{view_.value - 1}); }
 
  private:
   /// State that is reset whenever a new view is entered.

@@ -337,5 +337,13 @@ TEST(Rule18Recover, RollbackIsReportedOnce) {
   EXPECT_FALSE(bench.vote(VoteKind::kNullify, 2, {}, bench.self()).rolled_back);
 }
 
+TEST(SeededReplica, LeavesItsFinalViewOnThatViewsFinalization) {
+  const BlockRef last = make_block(kGenesis, 5, 0x15);
+  Bench seeded(4, 4, Recovered{last, std::nullopt, {}, {}});
+  seeded.certificate(VoteKind::kFinalize, 5, last.digest);
+  ASSERT_EQ(seeded.view(), 6U);
+  EXPECT_EQ(seeded.propose(make_block(last, 6, 0x16), 6, 5).verify.size(), 1U);
+}
+
 }  // namespace
 }  // namespace kimberlite::consensus::bench
