@@ -40,7 +40,7 @@ foreach(schema IN LISTS schemas)
 endforeach()
 add_library(kimberlite_schema STATIC ${schema_sources})
 # All generated sources use the same two file-local names, so a unity build renames them.
-set_target_properties(kimberlite_schema PROPERTIES UNITY_BUILD_BATCH_SIZE 20 UNITY_BUILD_UNIQUE_ID SCHEMA_ID
+set_target_properties(kimberlite_schema PROPERTIES UNITY_BUILD_UNIQUE_ID SCHEMA_ID
   UNITY_BUILD_CODE_BEFORE_INCLUDE [[
 #include <boost/preprocessor/cat.hpp>
 #include <google/protobuf/generated_message_reflection.h>
@@ -52,7 +52,6 @@ target_link_libraries(kimberlite_schema PUBLIC protobuf::libprotobuf)
 # The gRPC stubs are a separate library, so that only gRPC users compile their headers.
 kimberlite_generate("${CMAKE_CURRENT_SOURCE_DIR}" service service_sources GRPC)
 add_library(kimberlite_rpc STATIC ${service_sources})
-set_target_properties(kimberlite_rpc PROPERTIES UNITY_BUILD OFF)
 target_link_libraries(kimberlite_rpc PUBLIC kimberlite_schema gRPC::grpc++)
 
 # Do not instrument protoc's output: with ASan and UBSan it takes longer to compile than the whole ledger.

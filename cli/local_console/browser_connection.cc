@@ -3,11 +3,10 @@
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
+#include <boost/beast/core/buffers_to_string.hpp>
 #include <boost/beast/http/chunk_encode.hpp>
 #include <boost/beast/http/error.hpp>
 #include <boost/beast/http/read.hpp>
-#include <boost/beast/http/serializer.hpp>
-#include <boost/beast/http/write.hpp>
 #include <chrono>
 #include <string>
 #include <utility>
@@ -27,23 +26,27 @@ constexpr std::size_t kDrainedPieceBytes = 64 * 1024;
 /// Covers twice the largest document, so that the browser also gets the refusal of a file that is somewhat too large.
 constexpr int kDrainedPiecesMax = 1024;
 
+std::string text_of_head(const http::response_header<>& head) {
+  return boost::beast::buffers_to_string(http::fields::writer(head, head.version(), head.result_int()).get());
+}
+
 }  // namespace
 
-// Runs one asynchronous operation to completion, because Beast's timeouts do not apply to synchronous operations.
-template <typename Start>
-error_code BrowserConnection::run_with_timeout(const Start& start) {
-  error_code outcome;
-  stream_.expires_after(kBrowserTimeout);
-  start([&](const error_code& error, std::size_t) { outcome = error; });
-  io_.restart();
-  io_.run();
-  return outcome;
+DeadlineSocket& BrowserConnection::timed() {
+  socket_.expires_after(kBrowserTimeout);
+  return socket_;
+}
+
+bool BrowserConnection::write_bytes(std::string_view bytes) {
+  error_code error;
+  boost::asio::write(timed(), boost::asio::buffer(bytes), error);
+  return !error;
 }
 
 const ConsoleRequest& BrowserConnection::read_head(error_code& error) {
   parser_.header_limit(kRequestHeadBytesMax);
   parser_.body_limit(boost::none);
-  error = run_with_timeout([&](auto done) { http::async_read_header(stream_, buffer_, parser_, done); });
+  http::read_header(timed(), buffer_, parser_, error);
   sends_body_ = parser_.get().method() != http::verb::head;
   return parser_.get();
 }
@@ -54,7 +57,7 @@ ConsoleRequest BrowserConnection::read_body(std::size_t bytes_max, error_code& e
   if (parser_.content_length().value_or(0) > bytes_max)
     error = http::error::body_limit;
   else
-    error = run_with_timeout([&](auto done) { http::async_read(stream_, buffer_, parser_, done); });
+    http::read(timed(), buffer_, parser_, error);
   return parser_.release();
 }
 
@@ -68,8 +71,9 @@ Result<std::string> BrowserConnection::read_piece(std::size_t bytes) {
   // The start of the body may have arrived together with the headers.
   const std::size_t buffered = boost::asio::buffer_copy(boost::asio::buffer(piece), buffer_.data());
   buffer_.consume(buffered);
-  const auto read = [&](auto done) { boost::asio::async_read(stream_, boost::asio::buffer(piece) + buffered, done); };
-  if (const error_code error = run_with_timeout(read))
+  error_code error;
+  boost::asio::read(timed(), boost::asio::buffer(piece) + buffered, error);
+  if (error)
     return fail(Reason::BAD_REQUEST, "body", "the browser did not send the whole file (" + error.message() + ")",
                 "Try again.");
   return piece;
@@ -78,37 +82,33 @@ Result<std::string> BrowserConnection::read_piece(std::size_t bytes) {
 bool BrowserConnection::write(ConsoleResponse response) {
   response.keep_alive(false);
   response.prepare_payload();
-  if (!sends_body_) response.body().clear();
-  return !run_with_timeout([&](auto done) { http::async_write(stream_, response, done); });
+  return write_bytes(text_of_head(response) + (sends_body_ ? response.body() : ""));
 }
 
 bool BrowserConnection::begin_stream(ConsoleResponseHead head) {
   head.keep_alive(false);
   is_chunked_ = !head.has_content_length();
   if (is_chunked_) head.chunked(true);
-  http::response_serializer<http::empty_body> serializer(head);
-  return !run_with_timeout([&](auto done) { http::async_write_header(stream_, serializer, done); });
+  return write_bytes(text_of_head(head));
 }
 
 bool BrowserConnection::write_piece(std::string_view bytes) {
   if (!sends_body_) return true;
-  const boost::asio::const_buffer piece(bytes.data(), bytes.size());
-  if (!is_chunked_) return !run_with_timeout([&](auto done) { boost::asio::async_write(stream_, piece, done); });
-  const auto chunk = http::make_chunk(piece);
-  return !run_with_timeout([&](auto done) { boost::asio::async_write(stream_, chunk, done); });
+  if (!is_chunked_) return write_bytes(bytes);
+  return write_bytes(boost::beast::buffers_to_string(http::make_chunk(boost::asio::buffer(bytes))));
 }
 
 bool BrowserConnection::end_stream() {
   if (!sends_body_ || !is_chunked_) return true;
-  return !run_with_timeout([&](auto done) { boost::asio::async_write(stream_, http::make_chunk_last(), done); });
+  return write_bytes(boost::beast::buffers_to_string(http::make_chunk_last()));
 }
 
 void BrowserConnection::drain() {
-  error_code ignored;
-  stream_.socket().shutdown(boost::asio::ip::tcp::socket::shutdown_send, ignored);
+  error_code error;
+  socket_.shutdown(boost::asio::ip::tcp::socket::shutdown_send, error);
   std::string piece(kDrainedPieceBytes, '\0');
-  const auto read = [&](auto done) { boost::asio::async_read(stream_, boost::asio::buffer(piece), done); };
-  for (int pieces = 0; pieces < kDrainedPiecesMax && !run_with_timeout(read); ++pieces) continue;
+  for (int pieces = 0; pieces < kDrainedPiecesMax && !error; ++pieces)
+    boost::asio::read(timed(), boost::asio::buffer(piece), error);
 }
 
 }  // namespace kimberlite::cli

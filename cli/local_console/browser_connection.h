@@ -5,7 +5,6 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/core/tcp_stream.hpp>
 #include <boost/beast/http/empty_body.hpp>
 #include <boost/beast/http/message.hpp>
 #include <boost/beast/http/parser.hpp>
@@ -17,6 +16,7 @@
 #include <string>
 #include <string_view>
 
+#include "proto/base/deadline_socket.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {
@@ -32,7 +32,7 @@ using ConsoleResponseHead = boost::beast::http::response<boost::beast::http::emp
 class BrowserConnection {
  public:
   /// Returns the socket into which the server accepts the connection.
-  boost::asio::ip::tcp::socket& socket() { return stream_.socket(); }
+  boost::asio::ip::tcp::socket& socket() { return socket_; }
 
   /// Reads the request line and headers. Sets `error` if the input is not an HTTP request.
   const ConsoleRequest& read_head(boost::system::error_code& error);
@@ -57,15 +57,16 @@ class BrowserConnection {
   void drain();
 
  private:
-  template <typename Start>
-  boost::system::error_code run_with_timeout(const Start& start);
+  /// Returns the socket, with a new deadline for the next operation.
+  DeadlineSocket& timed();
+  bool write_bytes(std::string_view bytes);
 
   bool sends_body_ = true;  ///< false for a HEAD request
   bool is_chunked_ = false;
   boost::beast::flat_buffer buffer_;
   boost::beast::http::request_parser<boost::beast::http::string_body> parser_;
   boost::asio::io_context io_;
-  boost::beast::tcp_stream stream_{io_};
+  DeadlineSocket socket_{io_};
 };
 
 }  // namespace kimberlite::cli

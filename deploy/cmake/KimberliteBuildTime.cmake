@@ -11,23 +11,25 @@ set(coordinating_targets
   kimberlite_access kimberlite_api kimberlite_cli kimberlite_commands kimberlite_guidance kimberlite_net kimberlite_office
   kimberlite_registers kimberlite_runtime kimberlite_tables kimberlited)
 # These are optimized as little, but use no precompiled header.
-set(supporting_targets kimberlite_boost kimberlite_console kimberlite_rare_schemas kimberlite_rpc)
+set(supporting_targets kimberlite_boost kimberlite_console kimberlite_rpc kimberlite_schema)
 
+# Under sanitizers, optimization doubles the compile time. The targets then have too many different flags to share a header.
 if(KIMBERLITE_SANITIZE)
-  # Optimization doubles the compile time under sanitizers.
-  set(light_optimization -O0)
-elseif(CMAKE_CXX_FLAGS_RELEASE STREQUAL -O2 AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-  # This takes two thirds of the time of -O2.
-  set(light_optimization -O1 -fno-inline-functions-called-once)
+  foreach(target IN LISTS coordinating_targets ITEMS kimberlite_boost kimberlite_console)
+    target_compile_options(${target} PRIVATE -O0)
+  endforeach()
+  return()
+endif()
+
+if(CMAKE_CXX_FLAGS_RELEASE STREQUAL -O2 AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  # The first line takes two thirds of the time of -O2. The second leaves out passes that do little for code which mostly
+  # calls functions.
+  set(light_optimization -O1 -fno-inline-functions-called-once
+    -fno-dse -fno-forward-propagate -fno-ipa-modref -fno-thread-jumps -fno-tree-loop-optimize -fno-tree-pta)
 endif()
 foreach(target IN LISTS coordinating_targets supporting_targets)
   target_compile_options(${target} PRIVATE ${light_optimization})
 endforeach()
-
-# Under sanitizers the targets have different flags, so they cannot share a header.
-if(KIMBERLITE_SANITIZE)
-  return()
-endif()
 
 # Defines the target `name`, which precompiles the headers in the further arguments for the list of targets `users`.
 function(kimberlite_precompile name users)

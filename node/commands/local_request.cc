@@ -7,15 +7,14 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/context.hpp>
 #include <boost/asio/ssl/stream.hpp>
+#include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/core/tcp_stream.hpp>
 #include <boost/beast/http/read.hpp>
 #include <boost/beast/http/string_body.hpp>
-#include <boost/beast/http/write.hpp>
 #include <chrono>
-#include <cstddef>
 
 #include "node/api/server_certificate.h"
+#include "proto/base/deadline_socket.h"
 #include "proto/base/host_port.h"
 
 namespace kimberlite {
@@ -25,20 +24,14 @@ namespace asio = boost::asio;
 namespace http = boost::beast::http;
 
 template <typename Stream>
-LocalResponse get_path(const std::string& path, Stream& stream, boost::beast::tcp_stream& connection,
-                       asio::io_context& context) {
-  http::request<http::string_body> request{http::verb::get, path, 11};
-  request.set(http::field::host, "localhost");
+LocalResponse get_path(const std::string& path, Stream& stream) {
+  const std::string request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+  boost::system::error_code error;
+  asio::write(stream, asio::buffer(request), error);
+  if (error) return {};
   http::response<http::string_body> response;
   boost::beast::flat_buffer buffer;
-  boost::system::error_code error = asio::error::timed_out;
-  http::async_write(stream, request, [&](const boost::system::error_code& unsent, std::size_t) {
-    if (unsent) return;
-    http::async_read(stream, buffer, response,
-                     [&](const boost::system::error_code& unread, std::size_t) { error = unread; });
-  });
-  context.run();
-  connection.close();
+  http::read(stream, buffer, response, error);
   return error ? LocalResponse() : LocalResponse{response.result(), response.body()};
 }
 
@@ -56,15 +49,15 @@ LocalResponse fetch_from_node(const runtime::Configuration& configuration, const
   if (error) return {};
   // Skips TLS verification: this is a health check of the local node.
   asio::ssl::context tls(asio::ssl::context::tls_client);
-  asio::ssl::stream<boost::beast::tcp_stream> stream(context, tls);
-  boost::beast::tcp_stream& connection = stream.next_layer();
+  asio::ssl::stream<DeadlineSocket> stream(context, tls);
+  DeadlineSocket& connection = stream.next_layer();
   connection.expires_after(kTimeout);
-  connection.connect(endpoints, error);
+  asio::connect(connection, endpoints, error);
   if (error) return {};
-  if (configuration.tls_certificate_file.empty()) return get_path(path, connection, connection, context);
+  if (configuration.tls_certificate_file.empty()) return get_path(path, connection);
   stream.handshake(asio::ssl::stream_base::client, error);
   if (error) return {};
-  LocalResponse response = get_path(path, stream, connection, context);
+  LocalResponse response = get_path(path, stream);
   response.certificate = api::fingerprint_of(SSL_get0_peer_certificate(stream.native_handle()));
   return response;
 }
