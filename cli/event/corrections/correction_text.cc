@@ -142,6 +142,8 @@ std::string with_commands(std::string message) {
       {"(with_receipt)", "(--with-receipt)"},
       {"(receipt_date and late_cause)", "(--receipt-date and --late-cause)"},
       {"(ship_date and late_cause)", "(--ship-date and --late-cause)"},
+      {"(late_cause)", "(--late-cause)"},
+      {"(duplicate_cause)", "(--duplicate-cause)"},
       {"(correction_cause)", "(--correction-cause)"}};
   for (const EventVerb& verb : event_verbs()) {
     const std::string event(verb.event->name);
