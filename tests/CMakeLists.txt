@@ -5,18 +5,15 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_G
   add_compile_options(-Wno-dangling-reference)
 endif()
 
-# This limit only ends a test that hangs. A busy machine can make a test ten times as slow.
-set(KIMBERLITE_TEST_TIMEOUT_SECONDS 1800)
-if(KIMBERLITE_SANITIZE)
-  set(KIMBERLITE_TEST_TIMEOUT_SECONDS 3600)
-endif()
+# tests/run builds only what the chosen tests need. A test named TARGET or TARGET.SUFFIX needs that target, and any other
+# test needs script_programs. tests/ctest sets the time limit for all tests.
 
 # Registers a GoogleTest program with ctest, split into `processes` shards. Further arguments are ctest properties.
 function(kimberlite_cases program label processes)
   foreach(process RANGE 1 ${processes})
     math(EXPR shard "${process} - 1")
     add_test(NAME ${program}.${process} COMMAND ${program})
-    set_tests_properties(${program}.${process} PROPERTIES LABELS "${label};cases" TIMEOUT ${KIMBERLITE_TEST_TIMEOUT_SECONDS}
+    set_tests_properties(${program}.${process} PROPERTIES LABELS "${label};cases"
       ENVIRONMENT "GTEST_TOTAL_SHARDS=${processes};GTEST_SHARD_INDEX=${shard}" ${ARGN})
   endforeach()
 endfunction()
@@ -84,7 +81,7 @@ endfunction()
 
 add_subdirectory(world)
 if(KIMBERLITE_TESTS)
-  foreach(folder unit simulation twins cluster manual bench)
+  foreach(folder unit simulation twins cluster compatibility manual bench)
     if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
       add_subdirectory(${folder})
     endif()

@@ -93,6 +93,7 @@ function read_tap(    name) {
     skip(word[1])
   } else {
     printf "%s\n%s%s", $0, shown[test], current[test]
+    fflush()
     # A program that crashes or times out fails without a failed case.
     if (!failed_in[test]) {
       ++failed
@@ -104,7 +105,7 @@ function read_tap(    name) {
   next
 }
 
-/^Total Test time/ { print }
+/^(Total Test time|Repeating the tests)/ { print }
 
 END {
   if (not_run) others = ", " not_run " not run"

@@ -24,8 +24,8 @@ readonly NOT_UNDER_UBSAN=PartialFailure.TheGrpcPortRecoversAfterRunningOutOfFile
 # network, so the tests of gRPC over TLS are excluded instead.
 readonly NOT_UNDER_TSAN='ClientTls.*'
 # The unit tests, which include whole nodes in one process, and the tests with real daemons.
-readonly SANITIZED_TARGETS=(tests/unit/all cluster_tests recovery_tests)
-readonly SANITIZED_TESTS='^(unit_|cluster_tests|recovery_tests)'
+readonly SANITIZED_TARGETS=(tests/unit/all cluster_tests durability_tests recovery_tests)
+readonly SANITIZED_TESTS='^(unit_|cluster_tests|durability_tests|recovery_tests)'
 
 # run_sanitized PRESET EXCLUDED_CASE CTEST_OPTION...
 # Runs the tests that the options select. Sanitizers write their reports to files, so that a finding in a daemon fails

@@ -1,8 +1,14 @@
 # Builds a CMake preset, and describes the source. Source this file after common.sh.
 
+# These two functions use the variables of build.
+logged_ninja() { NINJA_STATUS='[%f/%t] ' ninja -C "$KIMBERLITE_ROOT/build/$preset" -j "$(build_jobs)" "$@" >>"$log" 2>&1; }
+build_progress() {
+  awk -F '[][/]' '/^\[[0-9]+\/[0-9]+\] / { steps = $2 " of " $3 } END { print "building, " (steps ? steps : "no") " steps done" }' "$log"
+}
+
 # build PRESET [TARGET...]: configures build/PRESET if necessary and builds the targets (default: all). On a terminal,
-# ninja shows its progress. Otherwise the output goes to build/PRESET.log, and the errors are printed if the build
-# fails.
+# ninja shows its progress. Otherwise the output goes to build/PRESET.log, and only a line of progress each minute and
+# the errors are printed.
 build() {
   local preset=$1 log begin status=0
   shift
@@ -17,7 +23,7 @@ build() {
     if [ -t 1 ]; then
       ninja -C "$KIMBERLITE_ROOT/build/$preset" -j "$(build_jobs)" "$@" || status=$?
     else
-      ninja -C "$KIMBERLITE_ROOT/build/$preset" -j "$(build_jobs)" "$@" >>"$log" 2>&1 || status=$?
+      with_progress build_progress logged_ninja "$@" || status=$?
     fi
   fi
   if [ "$status" -ne 0 ]; then

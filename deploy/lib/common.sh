@@ -22,6 +22,24 @@ span() {
   if [ "$seconds" -lt 60 ]; then printf '%d s' "$seconds"; else printf '%d min %02d s' $((seconds / 60)) $((seconds % 60)); fi
 }
 
+# with_progress DESCRIBE COMMAND...: runs the command and returns its status. Every minute until then, prints the time
+# and the output of the function DESCRIBE.
+with_progress() {
+  local describe=$1 owner=$BASHPID begin=$SECONDS minutes=0 reporter status=0
+  shift
+  # The loop also ends if the caller is killed.
+  while sleep 1 >&- 2>&- && kill -0 "$owner" 2>/dev/null; do
+    if ((SECONDS - begin >= 60 * (minutes + 1))); then
+      minutes=$(((SECONDS - begin) / 60))
+      say "after $minutes min: $("$describe")"
+    fi
+  done &
+  reporter=$!
+  "$@" || status=$?
+  kill "$reporter" 2>/dev/null || true
+  return "$status"
+}
+
 # Prints this system's name and version, such as "debian 12".
 # shellcheck source=/dev/null
 system_release() { (. /etc/os-release && printf '%s %s' "$ID" "${VERSION_ID:-}"); }
@@ -30,7 +48,7 @@ system_release() { (. /etc/os-release && printf '%s %s' "$ID" "${VERSION_ID:-}")
 usage_of() { awk 'NR > 1 { if (!/^#/) exit; sub(/^# ?/, ""); print }' "$1"; }
 
 # Prints the number of parallel compile jobs: KIMBERLITE_JOBS if set, otherwise one per core, limited by the available
-# memory (the largest files need 2 GiB each).
+# memory (the largest files need 3 GiB each).
 build_jobs() {
   if [ -n "${KIMBERLITE_JOBS:-}" ]; then
     printf '%s' "$KIMBERLITE_JOBS"
@@ -39,7 +57,7 @@ build_jobs() {
   local cores memory_kib by_memory
   cores=$(nproc)
   memory_kib=$(awk '/^MemAvailable:/ { print $2 }' /proc/meminfo)
-  by_memory=$((memory_kib / 2097152))
+  by_memory=$((memory_kib / (3 * 1024 * 1024)))
   [ "$by_memory" -ge 1 ] || by_memory=1
   printf '%s' $((cores < by_memory ? cores : by_memory))
 }

@@ -16,13 +16,13 @@ target_link_libraries(kimberlited_next PRIVATE kimberlite_warnings kimberlite_ap
 
 add_executable(cluster_tests
   security/client_tls_test.cc chaos/node_clock.cc health/warnings_test.cc
-  faults_test.cc reading/follow_log_test.cc submitting/guidance_test.cc
+  reading/follow_log_test.cc submitting/guidance_test.cc
   health/endpoints_test.cc security/hostile_clients_test.cc security/hostile_peers_test.cc
   http_document_test.cc submitting/import_test.cc harness/byzantine_peer.cc
   health/doctor_test.cc health/partial_failure_test.cc health/stale_node_test.cc
   keys/epochs_test.cc keys/lost_keys_test.cc reading/members_only_cli_test.cc
   reading/access_control_test.cc reading/confidential_values_test.cc
-  submitting/registers_test.cc upgrade/old_network_test.cc
+  submitting/registers_test.cc
   operator_test.cc submitting/plenary_test.cc harness/second_signature.cc
   security/secrets_test.cc snapshot_join_test.cc reading/log_stream_test.cc
   submitting/submission_stream_test.cc reading/tables_test.cc security/tampering_test.cc
@@ -40,71 +40,45 @@ add_dependencies(cluster_tests kimberlited_next shifted_clock)
 # The tests can run in parallel: each network has its own ports and folder, and no test asserts on speed.
 kimberlite_cases(cluster_tests cluster 12)
 
+# No data is lost in a crash, or when a later release opens it.
+add_executable(durability_tests faults_test.cc upgrade/old_network_test.cc)
+target_link_libraries(durability_tests PRIVATE kimberlite_warnings cluster_main GTest::gmock)
+target_compile_definitions(durability_tests PRIVATE KIMBERLITE_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+kimberlite_cases(durability_tests cluster 3)
+
 # The shell tests and the browser tests get their ports from this program.
 add_executable(reserve_ports harness/reserve_ports.cc)
 target_link_libraries(reserve_ports PRIVATE kimberlite_warnings test_world)
 
-add_test(NAME localnet COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/localnet_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME peers COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/peers_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME connect COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/connect_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME sample COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/sample_test" "${CMAKE_BINARY_DIR}")
-# Their sandboxes take the default ports, as those of the manual's tests do.
-set_tests_properties(connect sample PROPERTIES RESOURCE_LOCK sandbox)
-add_test(NAME founding COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/founding_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME few_governments COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/few_governments_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME line_ends COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/line_ends_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME token COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/token_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME safeguards COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/safeguards_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME recorded_trade COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/recorded_trade_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME paper_history COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/submitting/paper_history_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME cutting_centre COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/cutting_centre_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME proven_keys COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys/proven_keys_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME viewing_keys COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys/viewing_keys_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME theft COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys/theft_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME proven_totals COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/proven_totals_test" "${CMAKE_BINARY_DIR}")
-add_test(NAME confidential_commands
-  COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/confidential/commands_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(confidential_commands PROPERTIES LABELS cluster TIMEOUT 300)
-add_test(NAME confidential_examples
-  COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/confidential/examples_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(confidential_examples PROPERTIES LABELS cluster TIMEOUT 300)
-add_test(NAME confidential_import
-  COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/submitting/confidential_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(confidential_import PROPERTIES LABELS cluster TIMEOUT 300)
-add_test(NAME corrections COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/submitting/corrections_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(corrections PROPERTIES LABELS cluster TIMEOUT 300)
-add_test(NAME restrictions COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/submitting/restrictions_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(restrictions PROPERTIES LABELS cluster TIMEOUT 300)
-add_test(NAME company_names COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/submitting/company_names_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(company_names PROPERTIES LABELS cluster TIMEOUT 300)
-add_test(NAME document_commands COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/documents/commands_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(document_commands PROPERTIES LABELS cluster TIMEOUT 300)
-add_test(NAME workbook COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/reading/workbook_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(workbook PROPERTIES LABELS cluster TIMEOUT 300)
-add_test(NAME card COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys/card_test" "${CMAKE_BINARY_DIR}")
-foreach(name IN ITEMS backup backup_options locked_office reload later_peer mirror monitor setup_command web_proxy
-    generated_client)
-  add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/operations/${name}_test" "${CMAKE_BINARY_DIR}")
+# Registers the shell test `script`_test. Its name is that of the script without its folder, unless a name follows.
+function(kimberlite_script_test script)
+  get_filename_component(name "${script}" NAME)
+  if(ARGN)
+    set(name ${ARGN})
+  endif()
+  add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/${script}_test" "${CMAKE_BINARY_DIR}")
+  set_tests_properties(${name} PROPERTIES LABELS cluster)
+endfunction()
+
+foreach(script IN ITEMS
+    alerts connect cutting_centre few_governments founding line_ends localnet peers proven_totals recorded_trade safeguards
+    sample token concerns/agreement keys/card keys/proven_keys keys/theft keys/viewing_keys
+    operations/backup operations/backup_options operations/generated_client operations/later_peer operations/locked_office
+    operations/mirror operations/monitor operations/reload operations/setup_command operations/web_proxy
+    private_data/losses private_data/mishaps reading/workbook
+    submitting/company_names submitting/corrections submitting/paper_history submitting/restrictions)
+  kimberlite_script_test(${script})
 endforeach()
-set_tests_properties(card backup backup_options locked_office reload later_peer mirror web_proxy generated_client
-  setup_command PROPERTIES LABELS cluster TIMEOUT 400)
-set_tests_properties(monitor PROPERTIES LABELS cluster TIMEOUT 900 COST 500)
-foreach(name IN ITEMS losses mishaps)
-  add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/private_data/${name}_test" "${CMAKE_BINARY_DIR}")
-  set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 600)
-endforeach()
-add_test(NAME alerts COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/alerts_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(localnet peers founding line_ends alerts token viewing_keys PROPERTIES LABELS cluster TIMEOUT 300)
-set_tests_properties(few_governments safeguards recorded_trade proven_keys proven_totals PROPERTIES LABELS cluster TIMEOUT 300)
-set_tests_properties(connect cutting_centre paper_history sample theft PROPERTIES LABELS cluster TIMEOUT 300)
+kimberlite_script_test(confidential/commands confidential_commands)
+kimberlite_script_test(confidential/examples confidential_examples)
+kimberlite_script_test(documents/commands document_commands)
+kimberlite_script_test(submitting/confidential confidential_import)
 
 # The agreement test must notice a client whose reviews ignore one kind of concern.
 add_executable(kimberlite_ignoring_parcels $<TARGET_OBJECTS:kimberlite>)
 target_link_libraries(kimberlite_ignoring_parcels PRIVATE kimberlite_warnings kimberlite_cli)
 kimberlite_break(kimberlite_ignoring_parcels kimberlite_guidance node/guidance/concerns/advice.cc "  return concerns;"
   "std::erase_if(concerns.list, [](const Concern& one) { return one.code() == \"importer_parcels\"; }); return concerns;")
-add_test(NAME agreement COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/concerns/agreement_test" "${CMAKE_BINARY_DIR}")
-set_tests_properties(agreement PROPERTIES LABELS cluster TIMEOUT 900)
 
 # Generates proofs with the C++ verifier's verdicts, for comparison with the web console's verifier.
 set(samples "${CMAKE_SOURCE_DIR}/tests/unit/proto")
@@ -120,10 +94,10 @@ foreach(file IN LISTS browser_tests)
   string(REPLACE ".test.mjs" "" name "browser.${file}")
   string(REPLACE "/" "." name "${name}")
   add_test(NAME ${name} COMMAND "${browser}/run" "${CMAKE_BINARY_DIR}" "${browser}/${file}")
-  set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 900)
+  set_tests_properties(${name} PROPERTIES LABELS cluster)
 endforeach()
 # A high COST makes ctest start the longest tests first, so that both cores are busy until the end.
-set_tests_properties(agreement browser.concerns browser.verdict PROPERTIES COST 900)
+set_tests_properties(agreement browser.concerns browser.verdict monitor PROPERTIES COST 900)
 
 # Not registered with ctest, because it needs the previous release, which CI builds from the git history.
 add_executable(upgrade_tests upgrade/upgrade_test.cc)
@@ -137,7 +111,14 @@ target_link_libraries(token_spy PRIVATE kimberlite_warnings PkgConfig::p11kit ${
 # card_test loads this PKCS#11 module.
 add_library(mock_card MODULE keys/mock_card.cc)
 target_link_libraries(mock_card PRIVATE kimberlite_warnings PkgConfig::p11kit PkgConfig::sodium)
-add_dependencies(cluster_tests token_spy mock_card)
+
+add_custom_target(script_programs)
+add_dependencies(script_programs kimberlite kimberlited mock_card proof_oracle reserve_ports shifted_clock token_spy)
+# Runs many client commands in one process.
+add_executable(run_commands concerns/run_commands.cc)
+target_link_libraries(run_commands PRIVATE kimberlite_warnings kimberlite_cli)
+add_custom_target(agreement)
+add_dependencies(agreement kimberlite_ignoring_parcels run_commands script_programs)
 
 add_subdirectory(chaos)
 add_subdirectory(bounds)

@@ -20,7 +20,7 @@ foreach(check determinism crash-points canary quiet evidence silent-leader idle-
   add_test(NAME simulation.${check} COMMAND simulation --check ${check})
 endforeach()
 get_property(simulation_tests DIRECTORY PROPERTY TESTS)
-set_tests_properties(${simulation_tests} PROPERTIES LABELS simulation TIMEOUT 1200)
+set_tests_properties(${simulation_tests} PROPERTIES LABELS simulation)
 kimberlite_cases(simulation_tests simulation 1)
 
 add_subdirectory(scenario)

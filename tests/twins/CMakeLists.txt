@@ -24,5 +24,6 @@ kimberlite_break(twins_two_of_four_votes kimberlite_consensus consensus/internal
   "needed = quorum(validators_)" "needed = quorum(validators_) - 1")
 add_test(NAME twins.two_of_four_votes_breaks_S1 COMMAND twins_two_of_four_votes --depth 3 --expect S1)
 
+add_dependencies(twins twins_finalize_after_nullify twins_two_of_four_votes)
 get_property(twins_tests DIRECTORY PROPERTY TESTS)
-set_tests_properties(${twins_tests} PROPERTIES LABELS simulation TIMEOUT 1200)
+set_tests_properties(${twins_tests} PROPERTIES LABELS simulation)

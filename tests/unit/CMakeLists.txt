@@ -8,19 +8,32 @@ add_library(unit_fixtures STATIC ${fixtures})
 target_link_libraries(unit_fixtures PUBLIC test_ledger PRIVATE kimberlite_warnings GTest::gtest)
 target_compile_definitions(unit_fixtures PRIVATE KIMBERLITE_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 
+function(kimberlite_unit_program program processes sources)
+  add_executable(${program} ${sources})
+  target_link_libraries(${program} PRIVATE kimberlite_warnings ${ARGN} GTest::gtest_main GTest::gmock rapidcheck)
+  target_compile_definitions(${program} PRIVATE KIMBERLITE_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+  kimberlite_cases(${program} unit ${processes})
+endfunction()
+
+# kimberlite_unit_test(MODULE PROCESSES LIBRARY... [SLOW FILE...])
+# The tests after SLOW form the program unit_MODULE_slow instead, which the daily tests leave out. List their fixtures too.
 function(kimberlite_unit_test module processes)
-  file(GLOB sources RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS ${module}/*.cc)
-  list(REMOVE_ITEM sources ${fixtures})
-  add_executable(unit_${module} ${sources})
-  target_link_libraries(unit_${module} PRIVATE kimberlite_warnings ${ARGN} GTest::gtest_main GTest::gmock rapidcheck)
-  target_compile_definitions(unit_${module} PRIVATE KIMBERLITE_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-  kimberlite_cases(unit_${module} unit ${processes})
+  cmake_parse_arguments(PARSE_ARGV 2 given "" "" SLOW)
+  file(GLOB_RECURSE sources RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS ${module}/*.cc)
+  if(given_SLOW)
+    list(TRANSFORM given_SLOW PREPEND ${module}/)
+    kimberlite_unit_program(unit_${module}_slow 1 "${given_SLOW}" ${given_UNPARSED_ARGUMENTS})
+    list(FILTER given_SLOW INCLUDE REGEX "_test\\.cc$")
+  endif()
+  list(REMOVE_ITEM sources ${fixtures} ${given_SLOW})
+  kimberlite_unit_program(unit_${module} ${processes} "${sources}" ${given_UNPARSED_ARGUMENTS})
 endfunction()
 
 # Several shards keep each ctest entry short. Each shard repeats the set-up that its tests share.
-kimberlite_unit_test(proto 1 test_world OpenSSL::Crypto PkgConfig::sodium)
+kimberlite_unit_test(proto 1 test_world OpenSSL::Crypto PkgConfig::sodium SLOW protected_key_test.cc)
 kimberlite_unit_test(consensus 1 kimberlite_consensus)
-kimberlite_unit_test(storage 2 kimberlite_storage RocksDB::rocksdb-shared)
+kimberlite_unit_test(storage 1 kimberlite_storage RocksDB::rocksdb-shared SLOW crash_test.cc database_test.cc
+  store_import_test.cc crash_scenario.cc death_test_style.cc forgetful_env.cc test_chain.cc)
 kimberlite_unit_test(ledger 1 unit_fixtures Boost::headers)
 # Tests the changes of rules version 3. The `ledger` tests name the version that they apply to, or use the newest.
 kimberlite_unit_test(rules_3 1 kimberlite_guidance unit_fixtures Boost::headers)
@@ -32,11 +45,16 @@ kimberlite_unit_test(repairability 2 unit_fixtures kimberlite_tables)
 target_sources(unit_repairability PRIVATE hostile_actor/balances.cc)
 # Tests the corrections of rules version 5, each with the abuses that it must not allow.
 kimberlite_unit_test(rules_5 1 kimberlite_guidance unit_fixtures Boost::headers)
+# Replays the recorded verdicts with the text of every error blanked, which shows that no wording reaches the state.
+kimberlite_unit_test(wording 1 unit_fixtures Boost::headers)
+target_sources(unit_wording PRIVATE rules_5/frozen_verdicts_test.cc)
+kimberlite_break(unit_wording kimberlite_proto proto/base/explanation.cc "std::string(words)" "std::string(words, 0, 0)")
 kimberlite_unit_test(guidance 1 kimberlite_guidance kimberlite_tables unit_fixtures)
 kimberlite_unit_test(access 1 kimberlite_access test_ledger)
-kimberlite_unit_test(tables 2 unit_fixtures kimberlite_tables)
-file(GLOB origin_tests CONFIGURE_DEPENDS tables/origins/*.cc)
-target_sources(unit_tables PRIVATE ${origin_tests})
+# The tests of the scenario year's tables are all in one process, which writes those tables once.
+kimberlite_unit_test(tables 1 unit_fixtures kimberlite_tables SLOW columns_test.cc connection_pool_test.cc
+  corrected_totals_test.cc explorer_queries_test.cc large_amounts_test.cc origins/year_flows_test.cc parcels_test.cc
+  price_disclosure_test.cc row_filter_test.cc unknown_values_test.cc value_tables_test.cc year_test.cc year_tables.cc)
 # Replays the scenario year with only a few participants connected.
 kimberlite_unit_test(partial_adoption 1 unit_fixtures kimberlite_tables)
 target_sources(unit_partial_adoption PRIVATE tables/year_tables.cc)
@@ -59,24 +77,24 @@ target_sources(unit_api PRIVATE storage/test_chain.cc)
 kimberlite_unit_test(http 1 kimberlite_cli test_world)
 kimberlite_unit_test(monitor 1 kimberlite_cli test_ledger)
 target_sources(unit_monitor PRIVATE cli/test_log.cc)
-kimberlite_unit_test(cli 1 kimberlite_cli kimberlite_storage test_ledger)
+kimberlite_unit_test(cli 6  kimberlite_cli kimberlite_storage test_ledger)
 target_sources(unit_cli PRIVATE proto/sample_proof.cc proto/samples.cc)
-file(GLOB cli_module_tests CONFIGURE_DEPENDS cli/*/*.cc)
-target_sources(unit_cli PRIVATE ${cli_module_tests})
 target_link_options(unit_cli PRIVATE LINKER:--wrap=PKCS5_PBKDF2_HMAC
   LINKER:--wrap=fsync,--wrap=fdatasync,--wrap=rename,--wrap=renameat2)
 kimberlite_use_jemalloc(unit_repairability)
 kimberlite_use_jemalloc(unit_api unit_confidential unit_custody unit_hostile_actor unit_ledger unit_partial_adoption
-  unit_rules_3 unit_rules_4 unit_runtime unit_storage unit_tables)
+  unit_rules_3 unit_rules_4 unit_runtime unit_storage unit_storage_slow unit_tables unit_tables_slow)
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME source_rules
   COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/source_rules/source_rules_test.py")
 add_test(NAME test_report COMMAND "${Python3_EXECUTABLE}" "${CMAKE_SOURCE_DIR}/tests/report_test.py")
 add_test(NAME new_code COMMAND "${Python3_EXECUTABLE}" "${CMAKE_SOURCE_DIR}/tests/lint/new_code_test.py")
-set_tests_properties(source_rules test_report new_code PROPERTIES LABELS unit TIMEOUT ${KIMBERLITE_TEST_TIMEOUT_SECONDS})
+add_test(NAME ci_run COMMAND "${Python3_EXECUTABLE}" "${CMAKE_SOURCE_DIR}/tests/lint/ci_test.py")
+add_test(NAME across_midnight COMMAND "${Python3_EXECUTABLE}" "${CMAKE_SOURCE_DIR}/tests/across_midnight_test.py")
+set_tests_properties(source_rules test_report new_code ci_run across_midnight PROPERTIES LABELS unit)
 add_test(NAME release_inventory COMMAND "${Python3_EXECUTABLE}" "${CMAKE_SOURCE_DIR}/tests/package/inventory_check.py"
   programs $<TARGET_FILE:kimberlite> $<TARGET_FILE:kimberlited>)
-set_tests_properties(release_inventory PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${KIMBERLITE_TEST_TIMEOUT_SECONDS})
+set_tests_properties(release_inventory PROPERTIES SKIP_RETURN_CODE 77)
 kimberlite_share_headers()
 add_subdirectory(signature_guards)

@@ -29,8 +29,9 @@ add_executable(kimberlited_boundless $<TARGET_OBJECTS:kimberlited>)
 target_link_libraries(kimberlited_boundless PRIVATE kimberlite_warnings kimberlite_api CLI11::CLI11 absl::synchronization)
 kimberlite_break(kimberlited_boundless kimberlite_net node/net/internal/inbound_budget.cc
   "bytes_ > kInboundBytesMax)" "bytes_ > 4'096 * kInboundBytesMax)")
+add_dependencies(bounds kimberlited_boundless)
 add_test(NAME bounds.a_node_without_a_limit_is_caught COMMAND bounds --nodes 4 --seconds 1 --seconds-max 40 --rate 30
   --kinds frames-envelopes --daemon "$<TARGET_FILE:kimberlited_boundless>" --expect memory)
 set_tests_properties(bounds.four_nodes bounds.unread_blocks bounds.at_capacity bounds.a_node_without_a_limit_is_caught
-  PROPERTIES LABELS cluster TIMEOUT 300 RUN_SERIAL ON COST 10000)
+  PROPERTIES LABELS cluster RUN_SERIAL ON COST 10000)
 kimberlite_share_headers()

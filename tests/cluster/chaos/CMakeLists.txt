@@ -51,5 +51,5 @@ add_test(NAME chaos.four_nodes COMMAND chaos --nodes 4 --seed 1 --light --cycles
 add_test(NAME chaos.four_nodes_behind_the_relay COMMAND chaos --nodes 4 --seed 1 --light --cycles 3 --network relay
   --kinds isolate-out,reset,split)
 set_tests_properties(chaos.four_nodes chaos.four_nodes_behind_the_relay
-  PROPERTIES LABELS cluster TIMEOUT 600 COST 1000)
+  PROPERTIES LABELS cluster COST 1000)
 kimberlite_share_headers()

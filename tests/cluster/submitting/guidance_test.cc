@@ -470,7 +470,7 @@ TEST_F(Guidance, ThePublicCheckAcceptsANumberAsPeopleTypeIt) {
   }
   const Error too_short = test::error_of(http.get("/v1/check?number=BW-" + std::to_string(serial)));
   EXPECT_EQ(too_short.reason, Reason::MALFORMED_NUMBER);
-  EXPECT_TRUE(too_short.message.text().contains("did you mean BW-" + digits)) << too_short.message.text();
+  EXPECT_TRUE(too_short.message.text().contains("Did you mean BW-" + digits)) << too_short.message.text();
 }
 
 }  // namespace

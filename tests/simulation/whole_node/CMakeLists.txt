@@ -24,4 +24,4 @@ add_test(NAME node_simulation.credulous COMMAND node_simulation --check credulou
 # With this seed, a block became final just as the previous checkpoint was due to be signed.
 add_test(NAME node_simulation.quiet COMMAND node_simulation --check quiet --seed 6)
 get_property(whole_node_tests DIRECTORY PROPERTY TESTS)
-set_tests_properties(${whole_node_tests} PROPERTIES LABELS simulation TIMEOUT 2400)
+set_tests_properties(${whole_node_tests} PROPERTIES LABELS simulation)

@@ -3,12 +3,15 @@
 add_library(signature_self_check OBJECT self_check_main.cc)
 target_link_libraries(signature_self_check PRIVATE kimberlite_warnings PUBLIC kimberlite_proto PkgConfig::sodium)
 
+add_custom_target(signature_guards)
+
 function(kimberlite_without_guard guard source text replacement example)
   add_executable(without_${guard})
   target_link_libraries(without_${guard} PRIVATE signature_self_check)
   kimberlite_break(without_${guard} kimberlite_proto proto/crypto/${source} "${text}" "${replacement}")
+  add_dependencies(signature_guards without_${guard})
   add_test(NAME signature_guards.${guard} COMMAND without_${guard})
-  set_tests_properties(signature_guards.${guard} PROPERTIES LABELS unit TIMEOUT ${KIMBERLITE_TEST_TIMEOUT_SECONDS}
+  set_tests_properties(signature_guards.${guard} PROPERTIES LABELS unit
     PASS_REGULAR_EXPRESSION "accepts an invalid (key|signature) [(]${example}[)]")
 endfunction()
 

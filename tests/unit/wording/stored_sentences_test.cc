@@ -26,9 +26,11 @@ Sentences released_sentences() {
   return sentences;
 }
 
-/// Records a paper from AO that was issued three days ago, and returns the cause that the ledger stores for its hold.
-std::string stored_cause_of_hold(test::World& world) {
-  test::accept(world, test::office_key("EC"), record_printed(world, "AO-0000001", "EC"));
+/// Records a paper for goods mined in AO that was issued three days ago, and returns the cause that the ledger stores
+/// for its hold.
+std::string stored_cause_of_hold(test::World& world, const std::string& number = "AO-0000001") {
+  test::accept(world, test::office_key("EC"),
+               test::with(record_printed(world, number, "EC"), {{"origins", boost::json::array{"AO"}}}));
   const v1::CertificateRecord record = world.state().certificates().at(0);
   EXPECT_EQ(record.state(), v1::CERTIFICATE_STATE_HELD);
   return record.history(0).cause();
@@ -77,9 +79,15 @@ TEST(StoredSentences, AHoldForABanDoesNotQuoteAnError) {
   EXPECT_EQ(stored_cause_of_hold(world), released_sentences().at("imports_banned"));
 }
 
+TEST(StoredSentences, AHoldForAnEmbargoedOriginDoesNotQuoteAnError) {
+  test::World world = partial_world();
+  world.impose("M-1", "AO", v1::MEASURE_KIND_EMBARGO_ORIGIN);
+  EXPECT_EQ(stored_cause_of_hold(world, "NA-0000001"), released_sentences().at("origin_embargoed"));
+}
+
 TEST(StoredSentences, AHoldForAMeasureDoesNotQuoteAnError) {
   for (const auto& [kind, sentence] : {std::pair{v1::MEASURE_KIND_SUSPENSION, "barred_from_trade"},
-                                       std::pair{v1::MEASURE_KIND_EMBARGO_ORIGIN, "origin_embargoed"},
+
                                        std::pair{v1::MEASURE_KIND_MONITORED_EXPORT, "exports_restricted"}}) {
     test::World world = partial_world();
     world.impose("M-1", "AO", kind);
