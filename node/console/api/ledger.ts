@@ -1,11 +1,11 @@
 // Client for the /v1/ API of the node that serves the console (see deploy/manual/reference/http.md).
 import {createAccessToken, Key} from '../keys/keys';
 import {Fields, Json, Schema} from '../proof/wire';
+import {Explanation} from '../ui/explanation';
 import {translate, translateRefusal} from '../words/words';
 
 import {BoundedQuery, Query, SmallTable} from './bounded_queries';
 import {nowMs, syncClock} from './clock';
-import {Explanation, explanationOf} from './explanation';
 
 export type Row = Record<string, string|number|undefined>;
 export type {Query};
@@ -25,7 +25,7 @@ export interface Table {
 export class Refusal extends Error {
   constructor(
       readonly reason: string, readonly field: string, message: string, readonly isFailure = false,
-      readonly explanation: Explanation = {}) {
+      readonly explanation?: Explanation) {
     super(message);
   }
 }
@@ -44,14 +44,14 @@ export interface RefusalJson {
   reason: string;
   field: string;
   message: string;
-  explanation?: Explanation;
+  explanation?: Explanation|undefined;
 }
 /// Returns the localised message for a refusal, or an empty string if there is none.
 export function refusalMessage(refused: RefusalJson|undefined): string {
   return refused ? translateRefusal(refused.reason, refused.message) : '';
 }
 export function refusalFrom(refused: RefusalJson): Refusal {
-  return new Refusal(refused.reason, refused.field, refusalMessage(refused), false, explanationOf(refused));
+  return new Refusal(refused.reason, refused.field, refusalMessage(refused), false, refused.explanation);
 }
 
 export interface Status {
@@ -385,7 +385,7 @@ export function refusalOf(status: number, content: Json|undefined, headers: Head
   const isFailure =
       status >= 500 || (!error['reason'] && status !== 403) || ['OVERLOADED', 'PASS_REFUSED'].includes(reason);
   const kind = forbidden || error['message'] ? Refusal : NoResponse;
-  return new kind(reason, String(error['field'] ?? ''), message, isFailure, explanationOf(error));
+  return new kind(reason, String(error['field'] ?? ''), message, isFailure, error['explanation'] as Explanation);
 }
 
 /// Returns true if the node did not respond or was not ready, so that the same request may succeed later.

@@ -1,7 +1,7 @@
 // The advice when the ledger refuses to record a printed certificate. A reason's usual advice is meant for the office
 // that issues a certificate and can change it. The importer can only check its typing, and must never alter the copy.
-import {explanationOf} from '../api/explanation';
 import {RefusalJson} from '../api/ledger';
+import {explanationOf} from '../ui/explanation';
 import {TextKey, translate} from '../words/words';
 
 /// The fields of `cert.record` that take an officer's reason for an unusual entry.

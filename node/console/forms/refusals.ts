@@ -1,10 +1,10 @@
 // Places the ledger's refusal of an event at the form field that caused it.
 import {choicePage, OfferKind} from '../api/corrections';
-import {explanationOf} from '../api/explanation';
 import {Ledger, Refusal, RefusalJson, refusalMessage} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {EventKind, Fields, Schema} from '../proof/wire';
 import {Child, h} from '../ui/dom';
+import {explanationOf} from '../ui/explanation';
 import {FieldError, messageOf} from '../ui/fields';
 import {optionalText, translate, translateRefusal} from '../words/words';
 
@@ -87,7 +87,7 @@ export function refusalOfEvent(
     {key}: Ledger, schema: Schema, kind: EventKind, event: Fields, refusal: Refusal): Refusal {
   const field = jsonPath(schema, kind, refusal.field);
   const {reason, message, explanation} = refusal;
-  const [correction, ...others] = explanation.corrections ?? [];
+  const [correction, ...others] = explanationOf(refusal).corrections ?? [];
   const record = correction && key?.kind === 'body' && obstacleOf(refusal, field, kind, event);
   const advice = eventAdvice(kind.name, {reason, field, message, explanation});
   const placed =

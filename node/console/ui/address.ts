@@ -3,6 +3,7 @@
 import {TextKey, translate} from '../words/words';
 
 import {h} from './dom';
+import {Explained, explanationOf} from './explanation';
 import {alertBox} from './status';
 
 /// E-mail services and social networks add these parameters to links.
@@ -60,9 +61,8 @@ export function choiceInAddress<Choice extends string>(name: string, choices: re
 }
 
 /// Returns the error for a query that the node refused because of `field`, if the address has that parameter.
-export function refusedParameter({field, explanation}: {field: string, explanation: {field?: string}}):
-    UnreadableAddress|undefined {
-  const column = field === 'column' ? explanation.field || field : field;
+export function refusedParameter(refusal: Explained&{field: string}): UnreadableAddress|undefined {
+  const column = (refusal.field === 'column' && explanationOf(refusal).field) || refusal.field;
   const name = [column, `${column}.from`, `${column}.to`].find((one) => currentParameters().has(one));
   return name ? new UnreadableAddress(name, 'address_refused') : undefined;
 }

@@ -5,9 +5,13 @@ export interface Explanation {
   field?: string;          ///< another field or query parameter that the user should fill in or change
 }
 
-/// Returns the explanation of a refusal in the node's JSON format.
-export function explanationOf({message, explanation}: {message?: string, explanation?: Explanation}): Explanation {
-  if (explanation || !message) return explanation ?? {};
+export interface Explained {
+  message: string;
+  explanation?: Explanation|undefined;
+}
+
+export function explanationOf({message, explanation}: Explained): Explanation {
+  if (explanation) return explanation;
   // The local console may relay to a node of release 0.5.0, which sends only the message. Its wording cannot change.
   const [, cause, column] = /\((\w+_cause)\)|no column '([^']*)'/.exec(message) ?? [];
   const corrections = [...message.matchAll(/\(event (correct\.\w+)/g)].map(([, name = '']) => name);
