@@ -315,11 +315,8 @@ function cacheOf(path: string): RequestCache {
   return /^\/(v1\/|tile\/\d)/.test(path) ? 'no-store' : 'default';
 }
 
-/// No response came from the node itself, so the request may or may not have taken effect.
-export class NoResponse extends Refusal {}
-
 export function noResponse(): Refusal {
-  return new NoResponse('UNAVAILABLE', '', translate('no_answer'), true);
+  return new Refusal('UNAVAILABLE', '', translate('no_answer'), true);
 }
 
 /// Parses the bytes as JSON. Returns undefined if they are invalid or truncated.
@@ -384,8 +381,7 @@ export function refusalOf(status: number, content: Json|undefined, headers: Head
   // A response without a reason comes from a proxy, except when the node denies access to the log's tiles.
   const isFailure =
       status >= 500 || (!error['reason'] && status !== 403) || ['OVERLOADED', 'PASS_REFUSED'].includes(reason);
-  const kind = forbidden || error['message'] ? Refusal : NoResponse;
-  return new kind(reason, String(error['field'] ?? ''), message, isFailure, error['explanation'] as Explanation);
+  return new Refusal(reason, String(error['field'] ?? ''), message, isFailure, error['explanation'] as Explanation);
 }
 
 /// Returns true if the node did not respond or was not ready, so that the same request may succeed later.

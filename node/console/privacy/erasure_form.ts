@@ -1,6 +1,6 @@
 // Chooses a company or a person, shows the node's review, and erases. Nothing is saved in the browser, which would keep
 // the name.
-import {Ledger, NoResponse, Refusal} from '../api/ledger';
+import {Ledger, Refusal} from '../api/ledger';
 import {erase, ErasureReview, Party, Privacy, reviewErasure} from '../api/privacy';
 import {toHex} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
@@ -31,7 +31,8 @@ function confirmation(ledger: Ledger, party: Party): HTMLElement {
     try {
       await erase(ledger, party, requestId);
     } catch (error) {
-      if (error instanceof Refusal && !(error instanceof NoResponse)) throw error;
+      // A failure without any details did not come from the node, which may have erased the data.
+      if (error instanceof Refusal && (!error.isFailure || error.field || error.explanation)) throw error;
       return [{message: translate('erasure_outcome_unknown')}];
     }
     redraw();
