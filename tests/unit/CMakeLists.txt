@@ -30,7 +30,7 @@ function(kimberlite_unit_test module processes)
 endfunction()
 
 # Several shards keep each ctest entry short. Each shard repeats the set-up that its tests share.
-kimberlite_unit_test(proto 1 test_world OpenSSL::Crypto PkgConfig::sodium SLOW protected_key_test.cc)
+kimberlite_unit_test(proto 1 test_world OpenSSL::Crypto PkgConfig::sodium SLOW protected_key_test.cc vector_file.cc)
 kimberlite_unit_test(consensus 1 kimberlite_consensus)
 kimberlite_unit_test(storage 1 kimberlite_storage RocksDB::rocksdb-shared SLOW crash_test.cc database_test.cc
   store_import_test.cc crash_scenario.cc death_test_style.cc forgetful_env.cc test_chain.cc)
@@ -54,7 +54,8 @@ kimberlite_unit_test(access 1 kimberlite_access test_ledger)
 # The tests of the scenario year's tables are all in one process, which writes those tables once.
 kimberlite_unit_test(tables 1 unit_fixtures kimberlite_tables SLOW columns_test.cc connection_pool_test.cc
   corrected_totals_test.cc explorer_queries_test.cc large_amounts_test.cc origins/year_flows_test.cc parcels_test.cc
-  price_disclosure_test.cc row_filter_test.cc unknown_values_test.cc value_tables_test.cc year_test.cc year_tables.cc)
+  price_disclosure_test.cc row_filter_test.cc unknown_values_test.cc value_tables_test.cc year_test.cc
+  origins/trade_oracle.cc year_tables.cc)
 # Replays the scenario year with only a few participants connected.
 kimberlite_unit_test(partial_adoption 1 unit_fixtures kimberlite_tables)
 target_sources(unit_partial_adoption PRIVATE tables/year_tables.cc)
