@@ -11,8 +11,8 @@
 namespace kimberlite {
 namespace {
 
-std::unexpected<Error> malformed(std::string message) {
-  return fail(Reason::NOTE_MALFORMED, "", std::move(message));
+std::unexpected<Error> malformed(const std::string& message) {
+  return fail(Reason::NOTE_MALFORMED, "", message);
 }
 
 // Removes the first line from `text` and returns it. Returns nullopt if there is no newline.

@@ -17,8 +17,8 @@ constexpr std::string_view kSignatureStart = "\xe2\x80\x94 ";  // em dash, space
 constexpr std::size_t kKeyHashBytes = 4;
 constexpr std::size_t kTimeBytes = 8;
 
-std::unexpected<Error> malformed_note(std::string message) {
-  return fail(Reason::NOTE_MALFORMED, "", std::move(message));
+std::unexpected<Error> malformed_note(const std::string& message) {
+  return fail(Reason::NOTE_MALFORMED, "", message);
 }
 
 template <typename Number>

@@ -67,8 +67,8 @@ const Plan& plan_of(const Descriptor* type) {
 
 using Fault = std::optional<Error>;
 
-Fault at_field(Reason reason, std::string field, std::string message) {
-  return Error{reason, std::move(field), std::move(message)};
+Fault at_field(Reason reason, std::string field, const std::string& message) {
+  return Error{reason, std::move(field), message};
 }
 
 // Checks a parsed message recursively. Field paths are built only after an error is found.

@@ -19,8 +19,8 @@ Digest tagged_pair(std::string_view tag, const Digest& first, const Digest& seco
   return tagged_digest(tag, std::string_view(pair, sizeof pair));
 }
 
-std::unexpected<Error> invalid(std::string message) {
-  return fail(Reason::PROOF_INVALID, "", std::move(message));
+std::unexpected<Error> invalid(const std::string& message) {
+  return fail(Reason::PROOF_INVALID, "", message);
 }
 
 // Returns the hash at which the lookup of `path` ends: that of a leaf, or zero for an empty subtree.

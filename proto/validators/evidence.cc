@@ -12,8 +12,8 @@
 namespace kimberlite {
 namespace {
 
-std::unexpected<Error> invalid(std::string field, std::string why) {
-  return fail(Reason::PROOF_INVALID, std::move(field), std::move(why));
+std::unexpected<Error> invalid(std::string field, const std::string& why) {
+  return fail(Reason::PROOF_INVALID, std::move(field), why);
 }
 
 // Returns the signature tag of a vote kind. An unknown kind gets the empty tag, under which nothing is ever signed.

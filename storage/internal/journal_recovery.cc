@@ -12,8 +12,8 @@ namespace {
 
 constexpr std::size_t kHalves = 2;
 
-std::unexpected<Error> corrupt(std::string message) {
-  return fail(Reason::JOURNAL_CORRUPT, "vote journal", std::move(message));
+std::unexpected<Error> corrupt(const std::string& message) {
+  return fail(Reason::JOURNAL_CORRUPT, "vote journal", message);
 }
 
 // Returns whether all bytes are zero: the first one is, and each equals its predecessor. REQUIRES: `bytes` is not

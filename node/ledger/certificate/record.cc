@@ -106,7 +106,7 @@ Result<void> require_state(const Context& context, const v1::CertificateRecord& 
     if (index > 0) message += index + 1 < states.size() ? ", " : " or ";
     message += state_label(static_cast<v1::CertificateState>(states[index]));
   }
-  return fail(Reason::WRONG_STATE, "number", std::move(message));
+  return fail(Reason::WRONG_STATE, "number", message);
 }
 
 std::uint32_t revision_of(const v1::CertificateRecord& certificate) {

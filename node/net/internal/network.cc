@@ -27,8 +27,8 @@ constexpr std::chrono::milliseconds kAcceptRetry{100};
 /// can publish such a host name on purpose. With fewer such names than threads, other peers are not delayed.
 constexpr std::size_t kLookupsAtOnce = 16;
 
-Error transport_error(std::string message) {
-  return Error{Reason::UNAVAILABLE, "", std::move(message)};
+Error transport_error(const std::string& message) {
+  return Error{Reason::UNAVAILABLE, "", message};
 }
 
 Error duplicate_error() {

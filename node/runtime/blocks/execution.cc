@@ -238,8 +238,8 @@ ExecutedPtr Execution::build(const Digest& parent_digest, const BlockTemplate& b
 }
 
 Result<void> Execution::check_header(const BlockHeader& header, const Parent& parent, std::size_t count) const {
-  const auto wrong = [](std::string field, std::string message) {
-    return fail(Reason::LEAF_ALTERED, std::move(field), std::move(message));
+  const auto wrong = [](std::string field, const std::string& message) {
+    return fail(Reason::LEAF_ALTERED, std::move(field), message);
   };
   if (header.chain_id != chain_id_)
     return fail(Reason::WRONG_NETWORK, "chain_id", "the block belongs to another network",
