@@ -4,6 +4,7 @@
 
 readonly FOUNDERS=(AE BW IN NA) ALL=(AE BW IN NA ZA)
 readonly MACHINES=("${ALL[@]}" SPARE)
+readonly DAY_SECONDS=86400
 # Namibia plays the European Union's part in the runbooks, so that the Union's certificates arrive on paper.
 # shellcheck disable=SC2034 # run_step reads it.
 page_edits='s/\bEC\b/NA/g; s/ledger\.example/bw.example/g'
@@ -23,6 +24,8 @@ create_machines() {
   cp "$KIMBERLITE_ROOT/tests/package/five-ministries/systemctl" "$folder/bare/usr/local/bin/"
   install -m 644 "$SHIFTED_CLOCK" "$folder/bare/usr/local/lib/shifted_clock.so"
   truncate --size 8 "$folder/bare/etc/clock-offset"
+  # The machines start at the beginning of the next day, so that midnight never passes during a step.
+  advance_clock $((DAY_SECONDS - $(date +%s) % DAY_SECONDS))
   echo "127.0.0.1 localhost" >"$folder/bare/etc/hosts"
   new_tls_certificate authority.example "$folder/tls-ca"
   # These mounts exist only in the test's namespace.
@@ -48,6 +51,15 @@ create_machines() {
   done
 }
 
+# advance_clock SECONDS
+advance_clock() {
+  python3 -c '
+import mmap, sys
+with open(sys.argv[1], "r+b") as file:
+    memoryview(mmap.mmap(file.fileno(), 8)).cast("q")[0] += int(sys.argv[2]) * 1000' \
+    "$folder/bare/etc/clock-offset" "$1"
+}
+
 # A motion stays open for ten days and an hour.
 # shellcheck disable=SC2034
 readonly MOTION_DAYS=11
@@ -57,16 +69,12 @@ skip_days() {
   local code running=()
   for code in "${MACHINES[@]}"; do [ ! -f "$folder/$code/run/kimberlited.pid" ] || running+=("$code"); done
   for code in "${running[@]}"; do at "$code" <<<"systemctl stop kimberlited"; done
-  python3 -c '
-import mmap, sys
-with open(sys.argv[1], "r+b") as file:
-    memoryview(mmap.mmap(file.fileno(), 8)).cast("q")[0] += int(sys.argv[2]) * 86_400_000' \
-    "$folder/bare/etc/clock-offset" "$1"
+  advance_clock $(($1 * DAY_SECONDS))
   for code in "${running[@]}"; do at "$code" <<<"systemctl --no-block start kimberlited"; done
   for code in "${running[@]}"; do
     wait_ready "$code"
-    # Clients refuse proofs from an old block. Midnight may pass during the wait.
-    wait_for_output "$code" "kimberlite status --json" "\"block_time\":\"($(machine_date -1)|$(machine_date)|$(machine_date 1))"
+    # Clients refuse proofs from an old block.
+    wait_for_output "$code" "kimberlite status --json" "\"block_time\":\"$(machine_date 0)"
   done
 }
 # with_machine_clock COMMAND...: runs one of the host's programs.
