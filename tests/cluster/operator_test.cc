@@ -204,17 +204,14 @@ TEST(Operator, FirstEventOfANetworkByTheCommandLine) {
 
 // A user who gets no response repeats the command, although the first envelope may have been accepted meanwhile.
 TEST(Operator, CommandRepeatedAfterATimeoutCountsOnce) {
-  constexpr int kExitUnreachable = 3;
   ReadyNetwork network;
   run_cli_checked(network, issue_command());
   run_cli_checked(network, {"ship", "BW-0000001", "--seal", "S1", "--yes"});
   run_cli_checked(network, {"confirm", "BW-0000001", "--carats", "6", "--usd", "30", "--parcels", "1", "--yes"});
   const std::vector<std::string> rest{"supplement", "BW-0000001", "--carats", "1",    "--usd",
                                       "5.00",       "--parcels",  "1",        "--yes"};
-  std::vector<std::string> impatient = rest;
-  impatient.insert(impatient.end(), {"--timeout", "4"});  // The reads before signing must not time out too.
   for (const char* code : {"EC", "IN"}) network.signal(code, SIGSTOP);
-  run_cli_checked(network, impatient, kExitUnreachable);
+  sign_and_time_out(network, rest);
   for (const char* code : {"EC", "IN"}) network.signal(code, SIGCONT);
   ASSERT_TRUE(network.wait_all_ready());
   const auto again = run_cli_checked(network, rest);

@@ -62,6 +62,20 @@ inline DaemonNetwork::CommandResult run_cli_checked(const DaemonNetwork& network
   throw std::runtime_error(words + "exited with status " + std::to_string(printed.exit_code) + ": " + printed.output);
 }
 
+/// Runs a command whose event cannot become final, with a timeout of 4 s. On a busy machine, a read can take that long
+/// before anything is signed, and the command is then repeated. Throws unless each run exits as unreachable.
+inline DaemonNetwork::CommandResult sign_and_time_out(const DaemonNetwork& network, std::vector<std::string> command) {
+  constexpr int kExitUnreachable = 3;
+  command.insert(command.end(), {"--timeout", "4"});
+  DaemonNetwork::CommandResult printed;
+  const auto has_signed = [&] {
+    printed = run_cli_checked(network, command, kExitUnreachable);
+    return printed.output.contains("not final yet");
+  };
+  if (!wait_until(kWaitTimeoutMs, has_signed)) throw std::runtime_error("nothing was signed: " + printed.output);
+  return printed;
+}
+
 /// Returns a file's contents, or an empty string if it cannot be read.
 inline std::string read(const std::filesystem::path& file) {
   std::ifstream stream(file, std::ios::binary);

@@ -107,7 +107,6 @@ TEST(Operator, StatusFollowsEachValidatorsHeight) {
 }
 
 TEST(Operator, StalledNetworkIsReportedAlthoughAllNodesRespond) {
-  constexpr int kExitUnreachable = 3;
   constexpr int kExitStandsStill = 8;
   ReadyNetwork network;
   commit(network, "BW", 1);
@@ -133,8 +132,7 @@ TEST(Operator, StalledNetworkIsReportedAlthoughAllNodesRespond) {
   const auto shown = run_cli_checked(network, {"status"}, kExitStandsStill);
   EXPECT_NE(shown.output.find("IN cannot vote, because its node is unreachable or is not voting"), std::string::npos)
       << shown.output;
-  // The timeout also applies to the reads before signing, which must succeed.
-  const auto shipped = run_cli_checked(network, {"--timeout", "4", "ship", "BW-0000001", "--yes"}, kExitUnreachable);
+  const auto shipped = sign_and_time_out(network, {"ship", "BW-0000001", "--yes"});
   EXPECT_NE(shipped.output.find("not final yet. Waiting up to 24 s"), std::string::npos) << shipped.output;
 }
 
