@@ -66,3 +66,7 @@ kimberlite_precompile(coordinating_headers "${coordinating_targets}" ${common_he
   <kimberlite/v1/recording.pb.h> <kimberlite/v1/service.pb.h> <kimberlite/v1/stock.pb.h>)
 target_compile_options(coordinating_headers PRIVATE ${light_optimization})
 target_link_libraries(coordinating_headers PRIVATE kimberlite_rpc)
+# On Debian 13, linking gRPC defines this macro. Boost.Asio mentions it, so all users of the header must agree on it.
+foreach(target IN LISTS coordinating_targets ITEMS coordinating_headers)
+  target_compile_definitions(${target} PRIVATE NOMINMAX)
+endforeach()
