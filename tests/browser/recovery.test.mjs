@@ -12,7 +12,7 @@ import {until} from './support/wait.mjs';
 
 let browser;
 
-/// AE loses its node, and the network recovers from the statements of BW and EC.
+/// Replaces the lost node of AE by a recovery from the statements of BW and EC.
 async function recover() {
   const {home} = network;
   const file = (name) => join(home, name);
@@ -35,6 +35,8 @@ async function recover() {
 const network = await startNetwork();
 
 before(async () => {
+  // A node makes a statement only if it has voted. Without AE, the block needs the votes of all the others.
+  await network.stop('SIGKILL', ['AE']);
   issue('BW-0000001', 'IN');
   await network.catchUp();
   await recover();

@@ -14,7 +14,7 @@ class RecoveryConflict : public RecoveryFixture {
  protected:
   void SetUp() override {
     prepare_once([this] {
-      finalize("BW", 1);
+      finalize_with_votes_of({"AE", "BW", "IN"}, 1);
       new_node_ = registrations("BW", {"BW"});
       stop(network_.codes());
       for (const std::string& code : network_.codes()) back_up(code, "backup");
@@ -34,12 +34,14 @@ class RecoveryConflict : public RecoveryFixture {
   /// the recovery's fingerprint.
   std::string fork() {
     start(network_.codes());
-    finalize("BW", 2);
+    finalize_with_votes_of({"BW", "EC"}, 2);
     stop(network_.codes());
     for (const std::string code : {"AE", "IN"}) restore(code, "backup");
     const std::string fingerprint = recover();
     replace_machine("BW");
     start({"AE", "BW", "IN"});
+    // A node that heard from EC before the recovery would fetch certificate 2, and so join EC's side of the fork.
+    for (const std::string code : {"AE", "BW", "IN"}) EXPECT_TRUE(eventually_votes_in(code, 2)) << network_.describe();
     return fingerprint;
   }
 

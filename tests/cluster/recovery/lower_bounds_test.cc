@@ -20,7 +20,7 @@ class RecoveryBounds : public RecoveryFixture {
   }
 
   void lose_block() {
-    finalize("BW", 1);
+    finalize_with_votes_of({"AE", "BW", "IN"}, 1);
     cli({"prove", "BW-0000001", "--out", file("old.proof")});
     finalize("BW", 2);
     save_evidence("kept");

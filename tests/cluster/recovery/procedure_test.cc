@@ -19,7 +19,9 @@ class RecoveryProcedure : public RecoveryFixture {
  protected:
   void SetUp() override {
     prepare_once([this] {
-      for (std::uint64_t number = 1; number <= 3; ++number) finalize("AE", number);
+      finalize("AE", 1);
+      finalize("AE", 2);
+      finalize_with_votes_of({"BW", "EC", "IN"}, 3);
       network_.kill_all();
       std::filesystem::remove_all(data("AE"));
     });
@@ -236,7 +238,7 @@ TEST_P(RecoveryAtEachSize, KeepsABlockThatOnlyOneSurvivorHas) {
   const Words behind = first(GetParam().statements - 1);
   const std::string current = codes.at(behind.size());
   const Words lost(codes.begin() + static_cast<std::ptrdiff_t>(GetParam().statements), codes.end());
-  finalize(current, 1);
+  finalize_with_votes_of(first(GetParam().statements), 1);
   stop(behind);
   finalize(current, 2);
   const auto certificate = test::must(network_.client(current).value("certificate/BW-0000002"));

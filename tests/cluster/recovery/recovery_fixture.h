@@ -5,6 +5,8 @@
 #include <gmock/gmock.h>
 #include <signal.h>
 
+#include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
@@ -13,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "proto/validators/validator_set.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
 
@@ -78,8 +81,20 @@ class RecoveryFixture : public ::testing::Test {
   /// Finalizes one block with certificate `number`, and waits until every running node has it.
   void finalize(const std::string& code, std::uint64_t number) {
     commit(network_, code, number);
-    ASSERT_TRUE(network_.wait_equal(test::must(network_.client(code).status())->final_height(), kWaitTimeoutMs))
-        << network_.describe();
+    catch_up_with(code);
+  }
+  /// Like finalize(), but every one of `voters` votes for the block, because only a bare quorum runs meanwhile.
+  /// Otherwise a slow node can receive each block when it is already final, and then has no vote to make a statement
+  /// from. REQUIRES: all nodes run, and `voters` are at most a quorum.
+  void finalize_with_votes_of(const Words& voters, std::uint64_t number) {
+    const std::size_t validators = network_.codes().size();
+    Words spare = network_.codes();
+    std::erase_if(spare, [&](const std::string& code) { return std::ranges::find(voters, code) != voters.end(); });
+    spare.resize(validators - quorum(validators));
+    stop(spare);
+    commit(network_, voters.front(), number);
+    start(spare);
+    catch_up_with(voters.front());
   }
 
   void back_up(const std::string& code, const std::string& name) const {
@@ -140,6 +155,10 @@ class RecoveryFixture : public ::testing::Test {
   DaemonNetwork& network_;
 
  private:
+  void catch_up_with(const std::string& code) {
+    ASSERT_TRUE(network_.wait_equal(test::must(network_.client(code).status())->final_height(), kWaitTimeoutMs))
+        << network_.describe();
+  }
   static DaemonNetwork& kept_or_new_network(const NetworkOptions& options) {
     if (!kept_) kept_ = std::make_unique<ReadyNetwork>(options);
     return *kept_;
