@@ -14,7 +14,9 @@
 #include <string>
 
 #include "cli/home/access_key.h"
+#include "cli/nodes/proven_records.h"
 #include "proto/confidential/genesis_setting.h"
+#include "proto/messages/strict.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
 #include "tests/cluster/harness/rules_upgrade.h"
@@ -32,8 +34,17 @@ class OldNetworkTest : public testing::TestWithParam<const char*> {
     network_.start_all();
   }
 
+  /// A client encrypts only to a recently proven key. The archive's blocks are too old for that, so the node must first
+  /// have a checkpoint of a new block.
+  bool proves_viewing_key(const std::string& code) {
+    const std::string key = "viewing-key/BW";
+    const auto proof = network_.client(code).prove(key);
+    return proof && cli::verify_fetched_proof(serialize_canonical(*proof), network_.genesis(), key, code);
+  }
+
   void commit(const std::string& through, std::uint64_t number) {
     if (has_confidential_values(network_.genesis())) {
+      ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return proves_viewing_key(through); })) << network_.describe();
       std::vector<std::string> command = issue_command();  // The client encrypts the price.
       command.at(1) = "BW-000" + std::to_string(number);
       command.insert(command.begin(), {"--node", network_.address(through).grpc});
