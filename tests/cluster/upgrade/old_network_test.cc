@@ -16,7 +16,6 @@
 #include "cli/home/access_key.h"
 #include "cli/nodes/proven_records.h"
 #include "proto/confidential/genesis_setting.h"
-#include "proto/messages/strict.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
 #include "tests/cluster/harness/rules_upgrade.h"
@@ -37,9 +36,10 @@ class OldNetworkTest : public testing::TestWithParam<const char*> {
   /// A client encrypts only to a recently proven key. The archive's blocks are too old for that, so the node must first
   /// have a checkpoint of a new block.
   bool proves_viewing_key(const std::string& code) {
-    const std::string key = "viewing-key/BW";
-    const auto proof = network_.client(code).prove(key);
-    return proof && cli::verify_fetched_proof(serialize_canonical(*proof), network_.genesis(), key, code);
+    cli::ClientConfig config;
+    config.nodes = {network_.address(code)};
+    config.default_node = config.nodes.front().name;
+    return cli::fetch_proven_record(config, network_.genesis(), kWaitTimeoutMs, "viewing-key/BW").has_value();
   }
 
   void commit(const std::string& through, std::uint64_t number) {
