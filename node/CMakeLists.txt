@@ -3,9 +3,13 @@ file(GLOB ledger_sources CONFIGURE_DEPENDS ledger/*.cc ledger/*/*.cc)
 add_library(kimberlite_ledger STATIC ${ledger_sources})
 target_link_libraries(kimberlite_ledger PUBLIC kimberlite_proto PRIVATE kimberlite_warnings)
 
+file(GLOB fact_sources CONFIGURE_DEPENDS facts/*.cc facts/*/*.cc)
+add_library(kimberlite_facts STATIC ${fact_sources})
+target_link_libraries(kimberlite_facts PUBLIC kimberlite_proto kimberlite_ledger PRIVATE kimberlite_warnings)
+
 file(GLOB guidance_sources CONFIGURE_DEPENDS guidance/*.cc guidance/*/*.cc)
 add_library(kimberlite_guidance STATIC ${guidance_sources})
-target_link_libraries(kimberlite_guidance PUBLIC kimberlite_proto kimberlite_ledger PRIVATE kimberlite_warnings)
+target_link_libraries(kimberlite_guidance PUBLIC kimberlite_facts PRIVATE kimberlite_warnings)
 
 file(GLOB access_sources CONFIGURE_DEPENDS access/*.cc)
 add_library(kimberlite_access STATIC ${access_sources})
@@ -33,13 +37,13 @@ file(GLOB table_sources CONFIGURE_DEPENDS tables/*.cc tables/custody/*.cc tables
   tables/origins/*.cc tables/stock/*.cc tables/writing/*.cc)
 add_library(kimberlite_tables STATIC ${table_sources} "${CMAKE_BINARY_DIR}/generated/views.cc")
 target_link_libraries(kimberlite_tables
-  PUBLIC kimberlite_proto kimberlite_access kimberlite_custody
+  PUBLIC kimberlite_proto kimberlite_access kimberlite_custody kimberlite_facts
   PRIVATE kimberlite_warnings Boost::headers SQLite::SQLite3)
 
 file(GLOB office_sources CONFIGURE_DEPENDS office/*.cc office/*/*.cc)
 add_library(kimberlite_office STATIC ${office_sources})
 target_link_libraries(kimberlite_office
-  PUBLIC kimberlite_proto kimberlite_tables Boost::headers PRIVATE kimberlite_guidance kimberlite_ledger kimberlite_warnings)
+  PUBLIC kimberlite_proto kimberlite_tables Boost::headers PRIVATE kimberlite_facts kimberlite_warnings)
 
 file(GLOB register_sources CONFIGURE_DEPENDS registers/*.cc registers/*/*.cc)
 # Embeds the list of column headings that offices use in their registers.

@@ -10,7 +10,7 @@
 
 #include "cli/event/value_display.h"
 #include "cli/terminal/table.h"
-#include "node/guidance/verdicts/vouching.h"
+#include "node/facts/verdicts/vouching.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "proto/base/civil_time.h"
@@ -25,12 +25,12 @@ namespace {
 namespace json = boost::json;
 
 std::string vouching_text(const google::protobuf::Message& record) {
-  if (const auto* lot = dynamic_cast<const v1::LotRecord*>(&record)) return guidance::describe_voucher(*lot);
+  if (const auto* lot = dynamic_cast<const v1::LotRecord*>(&record)) return facts::describe_voucher(*lot);
   const auto* certificate = dynamic_cast<const v1::CertificateRecord*>(&record);
   if (certificate == nullptr) return "";
-  std::string text = guidance::describe_voucher(*certificate);
+  std::string text = facts::describe_voucher(*certificate);
   for (const std::string& sentence :
-       {guidance::describe_allocation(*certificate), guidance::describe_receipt_voucher(*certificate)})
+       {facts::describe_allocation(*certificate), facts::describe_receipt_voucher(*certificate)})
     if (!sentence.empty()) absl::StrAppend(&text, " ", sentence);
   return text;
 }
@@ -66,8 +66,8 @@ void add_vouching_and_origins(const google::protobuf::Message& record, json::obj
     output["vouching"] = {{"lot", voucher_json(v1::VOUCHER_OPENING_STOCK)}, {"text", vouching_text(record)}};
     output["origins"] = origins_json(ledger::origins_of(*lot));
   } else if (const auto* certificate = dynamic_cast<const v1::CertificateRecord*>(&record)) {
-    output["vouching"] = {{"certificate", voucher_json(guidance::certificate_voucher(*certificate))},
-                          {"receipt", voucher_json(guidance::receipt_voucher(*certificate))},
+    output["vouching"] = {{"certificate", voucher_json(facts::certificate_voucher(*certificate))},
+                          {"receipt", voucher_json(facts::receipt_voucher(*certificate))},
                           {"text", vouching_text(record)}};
     output["origins"] = origins_json(ledger::origins_of(*certificate));
   }
@@ -115,7 +115,7 @@ void print_records_of_number(std::ostream& out, const std::vector<v1::Certificat
                format_date(record.issue_day()), format_date(day_of(TimeMs{record.issued_ms()})),
                record.state() == v1::CERTIFICATE_STATE_VOIDED
                    ? ""
-                   : std::string(guidance::voucher_label(guidance::certificate_voucher(record)))});
+                   : std::string(facts::voucher_label(facts::certificate_voucher(record)))});
   table.print(out);
 }
 

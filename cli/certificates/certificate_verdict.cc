@@ -2,7 +2,7 @@
 
 #include <ostream>
 
-#include "node/guidance/verdicts/published_contacts.h"
+#include "node/facts/verdicts/published_contacts.h"
 #include "proto/base/printable.h"
 #include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
@@ -10,19 +10,18 @@
 namespace kimberlite::cli {
 namespace {
 
-void print_titled_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment,
-                          std::string_view title) {
-  const v1::VerdictOption& words = guidance::verdict_texts(assessment.headline());
-  out << title << ": " << guidance::fill_placeholders(assessment.text, assessment) << ' '
-      << guidance::fill_placeholders(words.order(), assessment) << '\n';
+void print_titled_verdict(std::ostream& out, const facts::CertificateAssessment& assessment, std::string_view title) {
+  const v1::VerdictOption& words = facts::verdict_texts(assessment.headline());
+  out << title << ": " << facts::fill_placeholders(assessment.text, assessment) << ' '
+      << facts::fill_placeholders(words.order(), assessment) << '\n';
   if (assessment.revision > 1 || assessment.of_revision == v1::PAPER_VERDICT_ALTERED)
     out << "The current revision is " << assessment.revision << ". A printed copy that shows none is revision 1.\n";
   print_concerns(out, assessment.concerns);
   if (assessment.contact_to_call)
-    out << "Office to contact: " << printable(guidance::describe_contact(*assessment.contact_to_call)) << '\n';
+    out << "Office to contact: " << printable(facts::describe_contact(*assessment.contact_to_call)) << '\n';
   if (assessment.issuer_contact) out << describe_issuer_contact(assessment) << '\n';
   if (!assessment.receipt.empty())
-    out << (assessment.concerns.level() >= guidance::ConcernLevel::kCheck
+    out << (assessment.concerns.level() >= facts::ConcernLevel::kCheck
                 ? "If you hold an import receipt, ask the office about the concerns above before you rely on it:\n"
                 : "That instruction is for border officers. If you hold an import receipt, this applies instead:\n")
         << assessment.receipt << '\n';
@@ -30,20 +29,20 @@ void print_titled_verdict(std::ostream& out, const guidance::CertificateAssessme
 
 }  // namespace
 
-std::string describe_issuer_contact(const guidance::CertificateAssessment& assessment) {
+std::string describe_issuer_contact(const facts::CertificateAssessment& assessment) {
   if (!assessment.issuer_contact) return "";
-  return "Issuing authority: " + printable(guidance::describe_contact(*assessment.issuer_contact));
+  return "Issuing authority: " + printable(facts::describe_contact(*assessment.issuer_contact));
 }
 
-void print_concerns(std::ostream& out, const guidance::Concerns& concerns) {
-  for (const std::string& line : guidance::concern_lines(concerns)) out << printable(line) << '\n';
+void print_concerns(std::ostream& out, const facts::Concerns& concerns) {
+  for (const std::string& line : facts::concern_lines(concerns)) out << printable(line) << '\n';
 }
 
-void print_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment) {
-  print_titled_verdict(out, assessment, guidance::verdict_texts(assessment.headline()).title());
+void print_verdict(std::ostream& out, const facts::CertificateAssessment& assessment) {
+  print_titled_verdict(out, assessment, facts::verdict_texts(assessment.headline()).title());
 }
 
-void print_qualified_verdict(std::ostream& out, const guidance::CertificateAssessment& assessment,
+void print_qualified_verdict(std::ostream& out, const facts::CertificateAssessment& assessment,
                              std::string_view qualifier) {
   if (assessment.verdict != v1::PAPER_VERDICT_VALID) return print_verdict(out, assessment);
   std::string title = "VALID " + std::string(qualifier);
@@ -52,15 +51,15 @@ void print_qualified_verdict(std::ostream& out, const guidance::CertificateAsses
   print_titled_verdict(out, assessment, title);
 }
 
-boost::json::object to_json(const guidance::CertificateAssessment& assessment) {
-  const v1::VerdictOption& words = guidance::verdict_texts(assessment.headline());
+boost::json::object to_json(const facts::CertificateAssessment& assessment) {
+  const v1::VerdictOption& words = facts::verdict_texts(assessment.headline());
   boost::json::object verdict{
       {"verdict", value_name(*v1::PaperVerdict_descriptor()->FindValueByNumber(assessment.verdict))},
       {"headline", value_name(*v1::PaperVerdict_descriptor()->FindValueByNumber(assessment.headline()))},
       {"title", words.title()},
-      {"text", guidance::fill_placeholders(assessment.text, assessment)},
-      {"order", guidance::fill_placeholders(words.order(), assessment)}};
-  guidance::add_to_json(assessment.concerns, verdict);
+      {"text", facts::fill_placeholders(assessment.text, assessment)},
+      {"order", facts::fill_placeholders(words.order(), assessment)}};
+  facts::add_to_json(assessment.concerns, verdict);
   if (assessment.revision > 1) verdict["revision"] = assessment.revision;
   if (assessment.of_revision)
     verdict["copy"] = value_name(*v1::PaperVerdict_descriptor()->FindValueByNumber(*assessment.of_revision));

@@ -6,7 +6,8 @@
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/concerns/certificate_steps.h"
+#include "node/facts/concerns/certificate_steps.h"
+#include "node/facts/phase.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::cli {
@@ -14,7 +15,7 @@ namespace kimberlite::cli {
 std::vector<std::string> certificate_notes(const v1::CertificateRecord& certificate, TimeMs now,
                                            const v1::Parameters& parameters, const v1::ParticipantRecord& importer) {
   std::vector<std::string> notes;
-  const bool under_way = guidance::is_under_way(certificate);
+  const bool under_way = facts::is_in_phase(certificate, {facts::kUnderWay});
   // An importer's time does not run before it has recorded the certificate, or before it has connected.
   const std::int64_t awaited_since_ms =
       std::max(certificate.printed_number().empty() ? certificate.shipped_ms() : certificate.issued_ms(),

@@ -27,9 +27,9 @@
 #include "cli/terminal/record_table.h"
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/envelope.pb.h"
-#include "node/guidance/verdicts/import_receipt.h"
-#include "node/guidance/verdicts/revisions.h"
-#include "node/guidance/verdicts/weight_history.h"
+#include "node/facts/verdicts/import_receipt.h"
+#include "node/facts/verdicts/revisions.h"
+#include "node/facts/verdicts/weight_history.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
@@ -64,11 +64,11 @@ struct PrintedCode {
 
 /// What a node reports about a printed code.
 struct LedgerReport {
-  guidance::CertificateAssessment assessment;
+  facts::CertificateAssessment assessment;
   std::optional<bool> has_envelope;  ///< nullopt if the reader may not look up envelopes
   std::optional<v1::CertificateRecord> certificate;
-  guidance::PrintedChanges changes;
-  std::optional<guidance::PrintedReceipt> receipt;  ///< nullopt unless the code has a token of this certificate
+  facts::PrintedChanges changes;
+  std::optional<facts::PrintedReceipt> receipt;  ///< nullopt unless the code has a token of this certificate
 };
 
 /// Sets the revision and the importer if the event states a whole certificate that its exporter issued.
@@ -125,9 +125,8 @@ std::string founding_office(const PrintedCode& code, const GenesisDocument& gene
 
 /// Assesses a printed certificate, or the receipt with `receipt_token`, at the first node that responds. `envelope` is
 /// null if the code has none.
-Result<LedgerReport> ask_ledger(const Context& context, const ClientConfig& config,
-                                guidance::PrintedCertificate printed, const EnvelopePtr& envelope,
-                                std::string_view receipt_token) {
+Result<LedgerReport> ask_ledger(const Context& context, const ClientConfig& config, facts::PrintedCertificate printed,
+                                const EnvelopePtr& envelope, std::string_view receipt_token) {
   printed.audience = office_audience(config, context.timeout_ms());
   const Digest envelope_id = envelope ? envelope->id() : Digest{};
   if (envelope && printed.revision) printed.envelope_id = envelope_id.view();
@@ -136,12 +135,12 @@ Result<LedgerReport> ask_ledger(const Context& context, const ClientConfig& conf
     printed.is_state_current = status.progressing();
     const auto assess = [&](const StateReader& records) {
       LedgerReport report;
-      report.assessment = guidance::assess_printed_certificate(records, TimeMs{status.block_time_ms()}, printed);
-      report.certificate = guidance::find_checked_certificate(records, printed.number, std::nullopt);
+      report.assessment = facts::assess_printed_certificate(records, TimeMs{status.block_time_ms()}, printed);
+      report.certificate = facts::find_checked_certificate(records, printed.number, std::nullopt);
       if (!report.certificate) return report;
-      const guidance::Revisions revisions(records, *report.certificate);
-      if (printed.revision) report.changes = revisions.changes_since(*printed.revision, guidance::ChangeDetail::kAll);
-      report.receipt = guidance::find_printed_receipt(revisions, receipt_token);
+      const facts::Revisions revisions(records, *report.certificate);
+      if (printed.revision) report.changes = revisions.changes_since(*printed.revision, facts::ChangeDetail::kAll);
+      report.receipt = facts::find_printed_receipt(revisions, receipt_token);
       return report;
     };
     RemoteState state([&node](const std::string& key) { return node.value(key); });
@@ -160,11 +159,11 @@ std::string receipt_token_in(const std::vector<std::string>& parts) {
 }
 
 void print_changed_details(std::ostream& out, std::string_view heading,
-                           const std::vector<guidance::FieldChange>& changes) {
+                           const std::vector<facts::FieldChange>& changes) {
   const auto shown = [](const std::string& value) { return value.empty() ? "none" : printable(value); };
   if (!changes.empty()) out << heading << '\n';
-  for (const guidance::FieldChange& change : changes) {
-    out << "  " << printable(guidance::change_label(change));
+  for (const facts::FieldChange& change : changes) {
+    out << "  " << printable(facts::change_label(change));
     if (change.before != change.after) out << ": " << shown(change.before) << " -> " << shown(change.after);
     out << '\n';
   }
@@ -179,8 +178,8 @@ void print_checked_copy(std::ostream& out, const LedgerReport& report) {
 
 void add_checked_copy(const LedgerReport& report, json::object& response) {
   response["paper"] = to_json(report.assessment);
-  response["changes"] = guidance::changes_to_json(report.changes.amended);
-  response["later_changes"] = guidance::changes_to_json(report.changes.later);
+  response["changes"] = facts::changes_to_json(report.changes.amended);
+  response["later_changes"] = facts::changes_to_json(report.changes.later);
 }
 
 /// Returns the fields of the signed event. Its "usd" is null if the value is encrypted and the code's seed does not
@@ -236,7 +235,7 @@ ExitCode check_revision(const Context& context, const std::string& typed_number,
       parse_typed_id(config ? padded_if_recorded(*config, context.timeout_ms(), typed_number) : typed_number).number;
   if (number.empty())
     return context.report({Reason::MALFORMED_NUMBER, "CODE", invalid_number_message(typed_number)}, ExitCode::kUsage);
-  const auto revision = guidance::parse_revision(typed_revision);
+  const auto revision = facts::parse_revision(typed_revision);
   if (!revision) return context.report(revision.error(), ExitCode::kUsage);
   if (!config) return context.report(config.error());
   const auto report =
@@ -262,11 +261,11 @@ ExitCode check_unsigned_receipt(const Context& context, const std::vector<std::s
   const auto report = ask_ledger(context, *config, {.number = parts.front(), .stated_centicarats = {}}, nullptr,
                                  receipt_token_in(parts));
   if (!report) return context.report(report.error());
-  const std::optional<guidance::PrintedReceipt>& printed = report->receipt;
+  const std::optional<facts::PrintedReceipt>& printed = report->receipt;
   // This command reads only the latest corrections, and none from before rules version 5.
   if (!printed && report->certificate &&
       (report->certificate->corrections() > 0 ||
-       std::ranges::any_of(report->certificate->history(), guidance::is_amendment_line)))
+       std::ranges::any_of(report->certificate->history(), facts::is_amendment_line)))
     return context.report(
         {Reason::PROOF_INVALID, "CODE", "the code is not that of the current receipt",
          "The certificate was corrected, so the print may be out of date. Do not accept it, and ask for a new one."},
@@ -278,12 +277,12 @@ ExitCode check_unsigned_receipt(const Context& context, const std::vector<std::s
   const std::string carats = format_hundredths(printed->certificate.received_centicarats());
   if (context.options.json) {
     json::object response{{"number", printed->certificate.number()},
-                          {"receipt", guidance::describe_receipt(*printed)},
+                          {"receipt", facts::describe_receipt(*printed)},
                           {"received_carats", carats}};
-    guidance::add_to_json(report->assessment.concerns, response);
+    facts::add_to_json(report->assessment.concerns, response);
     context.out << response << '\n';
   } else {
-    context.out << guidance::describe_receipt(*printed) << '\n';
+    context.out << facts::describe_receipt(*printed) << '\n';
     print_concerns(context.out, report->assessment.concerns);
     context.out << "Weight received: " << carats << " ct\n" << kNameAdvice;
   }
@@ -339,8 +338,8 @@ ExitCode check_printed_code(const Context& context, const std::vector<std::strin
   const bool is_proposal = on_ledger && report->assessment.of_revision == v1::PAPER_VERDICT_NOT_IN_EFFECT;
   std::string receipt;
   if (is_receipt && on_ledger && report->certificate)
-    receipt = report->receipt ? guidance::describe_receipt(*report->receipt)
-                              : guidance::describe_receipt(*report->certificate);
+    receipt =
+        report->receipt ? facts::describe_receipt(*report->receipt) : facts::describe_receipt(*report->certificate);
   if (context.options.json) {
     json::object response{{"number", code->number},
                           {"envelope_id", code->envelope->id().hex()},
@@ -397,7 +396,7 @@ ExitCode check_code_or_number(const Context& context, const std::string& text, c
     return context.report({Reason::BAD_REQUEST, "--revision", "a QR code states its own revision", "Omit the option."},
                           ExitCode::kUsage);
   if (!revision.empty()) return check_revision(context, parts[0], revision);
-  if (parts.size() == 2 && guidance::parse_revision(parts[1])) return check_revision(context, parts[0], parts[1]);
+  if (parts.size() == 2 && facts::parse_revision(parts[1])) return check_revision(context, parts[0], parts[1]);
   return check_printed_code(context, parts);
 }
 

@@ -48,9 +48,9 @@ Result<void> parse_line_range(const std::string& text, ImportOptions& options) {
 
 /// Returns the error for a value of --despite, or "" if it is the code of a concern.
 std::string check_concern_code(const std::string& code) {
-  if (guidance::concern_kind(code) != nullptr || std::ranges::count(kStoppingWarnings, code) > 0) return "";
+  if (facts::concern_kind(code) != nullptr || std::ranges::count(kStoppingWarnings, code) > 0) return "";
   std::string codes;
-  for (const guidance::ConcernKind& kind : guidance::concern_kinds()) codes.append(kind.code).append(", ");
+  for (const facts::ConcernKind& kind : facts::concern_kinds()) codes.append(kind.code).append(", ");
   for (const std::string_view name : kStoppingWarnings)
     codes.append(name).append(name == kStoppingWarnings.back() ? "" : ", ");
   return "\"" + printable(code) + "\" is not the code of a concern. Use the code that the stopped row names: " + codes;

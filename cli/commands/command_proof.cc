@@ -26,7 +26,7 @@
 #include "cli/witness/fork_file.h"
 #include "cli/witness/log_location.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/verdicts/certificate_ids.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "proto/base/formats.h"
 #include "proto/messages/binary_file.h"
 #include "proto/messages/file_kind.h"
@@ -157,7 +157,7 @@ Result<std::string> key_to_prove(const Context& context, const ClientConfig& con
         if (is_recorded_id(number)) return key;
         const bool is_printed = is_listed_as_unconnected(state, prefix_holder_now(state, number));
         return std::string(is_printed ? kProvenRecordings : kProvenCertificate) +
-               guidance::spelling_to_record(state, number);
+               facts::spelling_to_record(state, number);
       });
   // If the lookup fails, the request for the proof reports the cause.
   return found ? *found : key;

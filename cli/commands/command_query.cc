@@ -99,34 +99,34 @@ std::vector<std::string> fetch_record_notes(const Context& context, const Client
 }
 
 /// Returns the verdict on the printed certificate with this number, or nullopt if no node responds.
-std::optional<guidance::CertificateAssessment> fetch_certificate_verdict(const Context& context,
-                                                                         const ClientConfig& config,
-                                                                         const std::string& number) {
+std::optional<facts::CertificateAssessment> fetch_certificate_verdict(const Context& context,
+                                                                      const ClientConfig& config,
+                                                                      const std::string& number) {
   const auto status = recent_status_of_any_node(config, context.timeout_ms());
   if (!status) return std::nullopt;
   std::optional<v1::CertificateRecord> certificate;
   auto assessment = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& records) {
-    certificate = guidance::find_checked_certificate(records, number, std::nullopt);
-    return guidance::assess_printed_certificate(records, TimeMs{status->block_time_ms()},
-                                                {.number = number,
-                                                 .stated_centicarats = {},
-                                                 .is_state_current = status->progressing(),
-                                                 .audience = office_audience(config, context.timeout_ms())});
+    certificate = facts::find_checked_certificate(records, number, std::nullopt);
+    return facts::assess_printed_certificate(records, TimeMs{status->block_time_ms()},
+                                             {.number = number,
+                                              .stated_centicarats = {},
+                                              .is_state_current = status->progressing(),
+                                              .audience = office_audience(config, context.timeout_ms())});
   });
   if (assessment && certificate) add_concerns_of_hidden_records(context, *certificate, *assessment);
   return assessment ? std::optional(*assessment) : std::nullopt;
 }
 
 /// Returns the concerns of the lot with this state key, or nullopt for the key of another kind of record.
-std::optional<guidance::Concerns> fetch_lot_concerns(const Context& context, const ClientConfig& config,
-                                                     const std::string& key) {
+std::optional<facts::Concerns> fetch_lot_concerns(const Context& context, const ClientConfig& config,
+                                                  const std::string& key) {
   if (!key.starts_with(kLotKey)) return std::nullopt;
-  guidance::Concerns unknown{.missing = {guidance::Facts::kRestrictions}};
+  facts::Concerns unknown{.missing = {facts::Facts::kRestrictions}};
   const auto status = recent_status_of_any_node(config, context.timeout_ms());
   if (!status) return unknown;
   return state_of_any_node(config, context.timeout_ms())
       .read([&](const StateReader& state) {
-        return guidance::Assessor(state, TimeMs{status->ledger_time_ms()}).of_id(key.substr(kLotKey.size()));
+        return facts::Assessor(state, TimeMs{status->ledger_time_ms()}).of_id(key.substr(kLotKey.size()));
       })
       .value_or(unknown);
 }
@@ -153,12 +153,12 @@ std::string unknown_certificate_advice(const Context& context, const ClientConfi
          " If a printed certificate has this number, report it with `kimberlite incident`.";
 }
 
-using Assessment = std::optional<guidance::CertificateAssessment>;
+using Assessment = std::optional<facts::CertificateAssessment>;
 
 Error missing_record_error(const Context& context, const ClientConfig& config, const std::string& key,
                            std::uint64_t height, const Assessment& assessment) {
   const v1::PaperVerdict verdict = assessment ? assessment->verdict : v1::PAPER_VERDICT_UNSPECIFIED;
-  const std::string explanation = assessment ? guidance::fill_placeholders(assessment->text, *assessment) : "";
+  const std::string explanation = assessment ? facts::fill_placeholders(assessment->text, *assessment) : "";
   if (verdict == v1::PAPER_VERDICT_CANNOT_TELL)
     return {Reason::UNAVAILABLE, key, explanation + " The certificate may be newer than its data",
             "Try again later, or choose another node with --node."};
@@ -218,7 +218,7 @@ void add_all_notes(const std::vector<std::string>& notes, const Assessment& asse
   // Released programs find everything unusual about a certificate in this list.
   json::array all_notes(notes.begin(), notes.end());
   if (assessment)
-    for (const guidance::Concern& concern : assessment->concerns.list) all_notes.emplace_back(describe(concern));
+    for (const facts::Concern& concern : assessment->concerns.list) all_notes.emplace_back(describe(concern));
   if (!all_notes.empty()) response["notes"] = std::move(all_notes);
 }
 
@@ -284,7 +284,7 @@ ExitCode show(const Context& context, const std::string& typed) {
     if (assessment) response["paper"] = to_json(*assessment);
     add_vouching_and_origins(**message, response);
     if (records.size() > 1) response["records"] = records_to_json(records, *values);
-    if (lot_concerns) guidance::add_to_json(*lot_concerns, response);
+    if (lot_concerns) facts::add_to_json(*lot_concerns, response);
     add_all_notes(notes, assessment, response);
     context.out << response << '\n';
   } else if (*corrections && (*message)->GetDescriptor() == v1::CorrectionRecord::descriptor()) {

@@ -28,7 +28,7 @@
 #include "cli/terminal/display_names.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/options.pb.h"
-#include "node/guidance/verdicts/certificate_ids.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/tables/anomaly_figures.h"
 #include "node/tables/csv.h"
 #include "node/tables/dollars/readable_totals.h"
@@ -209,7 +209,7 @@ Result<std::string> history_subject(const Context& context, const TableOptions& 
     if (row.at(state).text != "voided") in_use.push_back(id);
   }
   if (in_use.size() > 1)
-    return fail(Reason::BAD_REQUEST, "number", guidance::ambiguous_number_message(options.subject, in_use));
+    return fail(Reason::BAD_REQUEST, "number", facts::ambiguous_number_message(options.subject, in_use));
   if (!in_use.empty()) return in_use.front();
   return newest.empty() ? options.subject : newest;
 }

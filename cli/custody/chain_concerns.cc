@@ -16,14 +16,14 @@
 #include "cli/nodes/listed_concerns.h"
 #include "cli/nodes/table_queries.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "node/guidance/concerns/proven_records.h"
+#include "node/facts/concerns/proven_records.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
 
 namespace kimberlite::cli {
 namespace {
 
-using guidance::ConcernLevel;
+using facts::ConcernLevel;
 
 constexpr std::string_view kLicenceKeyPrefix = "licence/";
 constexpr std::string_view kNoteKeyPrefix = "trade-note/";
@@ -33,7 +33,7 @@ constexpr std::size_t kNamedRecordsMax = 12;
 /// A level of a newer release counts as a stop, so that it is never overlooked.
 ConcernLevel concern_level_named(std::string_view name) {
   for (const ConcernLevel level : {ConcernLevel::kNote, ConcernLevel::kCheck})
-    if (name == guidance::level_name(level)) return level;
+    if (name == facts::level_name(level)) return level;
   return ConcernLevel::kStop;
 }
 
@@ -81,7 +81,7 @@ void ChainConcerns::add(const boost::json::object& record) {
         {concern_level_named(text_of(concern.at("level"))), id, source, text_of(concern.at("text")), concern});
   }
   for (const boost::json::value& name : record.at("unchecked").as_array())
-    unchecked_.missing.insert(guidance::facts_named(text_of(name)).value_or(guidance::Facts::kSources));
+    unchecked_.missing.insert(facts::facts_named(text_of(name)).value_or(facts::Facts::kSources));
 }
 
 void ChainConcerns::sort() {
@@ -90,14 +90,14 @@ void ChainConcerns::sort() {
 
 ChainConcerns ChainConcerns::of_evidence(const custody::VerifiedEvidence& evidence) {
   const std::vector<std::string> keys = evidence.assessed_keys();
-  const std::vector<guidance::Concerns> assessed = guidance::assess_proven_chain(
+  const std::vector<facts::Concerns> assessed = facts::assess_proven_chain(
       evidence.certificate, evidence.genesis.genesis->clock() == v1::CLOCK_REPLAY, evidence.records, keys);
   ChainConcerns chain;
   for (std::size_t index = 0; index < keys.size(); ++index) {
     const std::string& key = keys[index];
     const bool is_mine_record = key.starts_with(kLicenceKeyPrefix) || key.starts_with(kNoteKeyPrefix);
     boost::json::object record{{"number", is_mine_record ? key : key.substr(key.find('/') + 1)}};
-    guidance::add_to_json(assessed[index], record);
+    facts::add_to_json(assessed[index], record);
     chain.add(record);
   }
   chain.sort();
@@ -109,7 +109,7 @@ Result<ChainConcerns> ChainConcerns::from_node(const Context& context, const std
                                                         .conditions = {{"number", number}}}));
   const ChainIds ids = assessed_ids_in(links);
   ChainConcerns chain;
-  if (links.more) chain.unchecked_.missing.insert(guidance::Facts::kSources);
+  if (links.more) chain.unchecked_.missing.insert(facts::Facts::kSources);
   for (std::span<const std::string> rest = ids.ordered; !rest.empty();) {
     const std::span<const std::string> batch = rest.first(std::min(rest.size(), kListedConcernsBatchMax));
     rest = rest.subspan(batch.size());
@@ -140,14 +140,14 @@ void ChainConcerns::print(std::ostream& out) const {
   for (const Listed& concern : concerns_) records[{concern.level, concern.text}].push_back(concern.record);
   for (const Listed& concern : concerns_)
     if (const auto sharing = records.extract({concern.level, concern.text}))
-      out << absl::AsciiStrToUpper(std::string(guidance::level_name(concern.level))) << ": "
+      out << absl::AsciiStrToUpper(std::string(facts::level_name(concern.level))) << ": "
           << printable(name_records(sharing.mapped())) << ": " << printable(concern.text) << '\n';
-  if (!is_fully_checked()) out << guidance::describe_unchecked(unchecked_) << '\n';
+  if (!is_fully_checked()) out << facts::describe_unchecked(unchecked_) << '\n';
   out << '\n';
 }
 
 void ChainConcerns::add_to_json(boost::json::object& object) const {
-  guidance::add_to_json(unchecked_, object);
+  facts::add_to_json(unchecked_, object);
   boost::json::array& list = object["concerns"].as_array();
   for (const Listed& concern : concerns_) list.emplace_back(concern.json);
 }

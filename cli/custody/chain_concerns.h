@@ -11,7 +11,7 @@
 
 #include "cli/terminal/context.h"
 #include "node/custody/evidence.h"
-#include "node/guidance/concerns/concern.h"
+#include "node/facts/concerns/concern.h"
 
 namespace kimberlite::cli {
 
@@ -23,7 +23,7 @@ class ChainConcerns {
   static Result<ChainConcerns> from_node(const Context& context, const std::string& number);
 
   /// Returns the level of the worst concern, or nullopt if there is none.
-  [[nodiscard]] std::optional<guidance::ConcernLevel> level() const;
+  [[nodiscard]] std::optional<facts::ConcernLevel> level() const;
   [[nodiscard]] bool is_fully_checked() const { return unchecked_.missing.empty(); }
 
   /// Prints the concerns, worst first, and what was not checked, followed by an empty line. A concern that several
@@ -34,7 +34,7 @@ class ChainConcerns {
 
  private:
   struct Listed {
-    guidance::ConcernLevel level;
+    facts::ConcernLevel level;
     std::string record;  ///< The id of a certificate or lot, or the state key of a licence or note.
     std::string source;  ///< The record from which it is inherited, or empty.
     std::string text;
@@ -46,7 +46,7 @@ class ChainConcerns {
   void sort();
 
   std::list<Listed> concerns_;
-  guidance::Concerns unchecked_;  ///< Has only the facts that were not checked.
+  facts::Concerns unchecked_;  ///< Has only the facts that were not checked.
 };
 
 }  // namespace kimberlite::cli

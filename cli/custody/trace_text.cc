@@ -17,7 +17,7 @@
 
 #include "cli/terminal/table.h"
 #include "node/custody/shares.h"
-#include "node/guidance/verdicts/vouching.h"
+#include "node/facts/verdicts/vouching.h"
 #include "node/tables/query.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
@@ -85,11 +85,11 @@ std::string step_remarks(const QueryResult& steps, std::size_t row) {
   const auto cell = [&](std::string_view name) { return trace_cell(steps, row, name); };
   std::vector<std::string> remarks;
   if (cell("allocated") == "1")
-    remarks.emplace_back(guidance::kAllocatedMark);
+    remarks.emplace_back(facts::kAllocatedMark);
   else if (cell("sources_allocated") == "1")
-    remarks.push_back("sources " + std::string(guidance::kAllocatedMark));
+    remarks.push_back("sources " + std::string(facts::kAllocatedMark));
   if (!cell("added").empty())
-    remarks.push_back(guidance::describe_added_stock(cell("motion"), cell("added"), cell("cause")));
+    remarks.push_back(facts::describe_added_stock(cell("motion"), cell("added"), cell("cause")));
   if (!cell("ban_exception").empty()) remarks.push_back(describe_ban_exception(cell("ban_exception")));
   if (cell("contested") == "1") remarks.emplace_back("CONTESTED");
   if (cell("presented_twice") == "1") remarks.emplace_back("PRESENTED TWICE");
@@ -103,7 +103,7 @@ std::string step_remarks(const QueryResult& steps, std::size_t row) {
 std::string share_label(const QueryResult& shares, std::size_t row) {
   const std::string kind = trace_cell(shares, row, "kind");
   const std::string name = trace_cell(shares, row, "name");
-  std::string mark(guidance::kAllocatedMark);
+  std::string mark(facts::kAllocatedMark);
   if (kind != "zone" && name == custody::kAllocatedShare) return mark;
   if (kind == "voucher") return tables::readable_name(name);
   const std::string allocated = trace_amount(shares, row, "allocated_centicarats");
@@ -201,7 +201,7 @@ QueryResult readable_mining_trace(QueryResult rows) {
   rows.columns.emplace_back("remarks");
   for (std::size_t row = 0; row < rows.rows.size(); ++row) {
     const bool is_allocated = trace_cell(rows, row, "allocated") == "1";
-    rows.rows[row].push_back({std::string(is_allocated ? guidance::kAllocatedMark : ""), false, false});
+    rows.rows[row].push_back({std::string(is_allocated ? facts::kAllocatedMark : ""), false, false});
     const std::string licence = trace_cell(rows, row, "licence");
     if (licence.empty()) continue;
     const bool is_revoked = !trace_cell(rows, row, "licence_revoked").empty();

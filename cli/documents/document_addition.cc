@@ -5,7 +5,7 @@
 
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/transaction.h"
@@ -25,7 +25,7 @@ bool is_observer_now(const AdditionContext& context, const std::string& code) {
 }
 
 bool acts_as_chair(const AdditionContext& context) {
-  return context.party == ledger::acting_chair(guidance::RulesView(context.state, context.now).context());
+  return context.party == ledger::acting_chair(facts::RulesView(context.state, context.now).context());
 }
 
 }  // namespace

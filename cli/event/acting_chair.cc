@@ -2,7 +2,7 @@
 
 #include "cli/event/certificate_records.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
 #include "node/ledger/lookups/chair_and_council.h"
 #include "node/ledger/membership/status.h"
 #include "node/ledger/transaction.h"
@@ -14,7 +14,7 @@ Result<std::string> fetch_acting_chair(const ClientConfig& config, std::int64_t 
     const auto record = ledger::Transaction(state).find<v1::ChairRecord>();
     if (!record) return "";
     if (std::string elected(ledger::chair_at(*record, time)); elected != record->chair()) return elected;
-    return ledger::acting_chair(guidance::RulesView(state, time).context());
+    return ledger::acting_chair(facts::RulesView(state, time).context());
   });
 }
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "cli/nodes/any_node.h"
-#include "node/guidance/verdicts/certificate_ids.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -53,7 +53,7 @@ std::vector<v1::CertificateRecord> certificates_named(const StateReader& state, 
   // A certificate from before the rules had vouchers has an exporter whose numbers were never recorded from paper.
   if (!records.empty() && (is_recorded_id(number) || records.front().vouched_by() == v1::VOUCHER_UNSPECIFIED))
     return records;
-  const std::vector<std::string> spellings = guidance::spellings_of_id(state, number);
+  const std::vector<std::string> spellings = facts::spellings_of_id(state, number);
   if (records.empty() && spellings.size() > 1) append(spellings.back());
   if (is_recorded_id(number)) return records;
   for (const std::string& spelling : spellings) {
@@ -88,7 +88,7 @@ const v1::CertificateRecord* obvious_record(const std::vector<v1::CertificateRec
 Error ambiguous_number(const std::string& number, const std::vector<v1::CertificateRecord>& records) {
   std::vector<std::string> ids;
   std::ranges::transform(records, std::back_inserter(ids), [](const auto& record) { return record.number(); });
-  Explanation message = guidance::ambiguous_number_message(number, ids);
+  Explanation message = facts::ambiguous_number_message(number, ids);
   message.add_remedy("To compare them, run `kimberlite show " + number + "`.");
   return {Reason::BAD_REQUEST, number, std::move(message)};
 }

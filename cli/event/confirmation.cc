@@ -101,11 +101,11 @@ std::string finality_for_signer(const v1::Event& event, std::uint32_t rules_vers
 }
 
 void print_advice(const Context& context, const guidance::Advice& advice) {
-  const std::vector<guidance::Concern>& concerns = advice.concerns.list;
-  const std::vector<std::string> lines = guidance::concern_lines(advice.concerns);
+  const std::vector<facts::Concern>& concerns = advice.concerns.list;
+  const std::vector<std::string> lines = facts::concern_lines(advice.concerns);
   for (std::size_t index = 0; index < lines.size(); ++index) {
     const std::string line = printable(lines[index]);
-    const bool is_stop = index < concerns.size() && concerns[index].level == guidance::ConcernLevel::kStop;
+    const bool is_stop = index < concerns.size() && concerns[index].level == facts::ConcernLevel::kStop;
     context.err << (is_stop ? coloured(line, Colour::kBad, context.err) : line) << '\n';
   }
   if (!advice.stops.empty())

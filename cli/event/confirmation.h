@@ -8,7 +8,7 @@
 
 #include "cli/event/referenced_records.h"
 #include "cli/terminal/context.h"
-#include "node/guidance/concerns/advice.h"
+#include "node/guidance/advice.h"
 
 namespace kimberlite {
 namespace v1 {

@@ -2,7 +2,7 @@
 
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/remote_state.h"
-#include "node/guidance/parameters.h"
+#include "node/facts/parameters.h"
 
 namespace kimberlite::cli {
 
@@ -10,7 +10,7 @@ Result<v1::Parameters> current_parameters(const Context& context, const ClientCo
   RemoteState state([&](const std::string& key) {
     return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
   });
-  return state.read([&](const StateReader& records) { return guidance::parameters_in_force(records, now); });
+  return state.read([&](const StateReader& records) { return facts::parameters_in_force(records, now); });
 }
 
 }  // namespace kimberlite::cli

@@ -28,7 +28,7 @@
 #include "cli/nodes/value_reader.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/concerns/advice.h"
+#include "node/guidance/advice.h"
 #include "node/guidance/corrections/review.h"
 #include "node/guidance/stock/allocation.h"
 #include "proto/rules_features.h"

@@ -8,13 +8,13 @@
 #include "cli/import/keys/correction_keys.h"
 #include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/proven_records.h"
+#include "node/facts/corrected_fields.h"
+#include "node/facts/state_view.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/completion_request.h"
 #include "node/guidance/corrections/blocking_reexports.h"
-#include "node/guidance/corrections/changes.h"
 #include "node/guidance/corrections/review.h"
-#include "node/guidance/state_view.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/printable.h"
 #include "proto/messages/envelope.h"
@@ -50,7 +50,7 @@ Result<void> EventSubmission::prepare_correction(const EventArguments& arguments
     }
     const CorrectionKeys keys{state, ledger_time_, wallet_, arguments.raw.empty() ? arguments.party : party,
                               arguments.holder};
-    TRY_ASSIGN(const v1::KeyRecord key, keys.choose(guidance::resolve_numbers_in(state, event, party).event));
+    TRY_ASSIGN(const v1::KeyRecord key, keys.choose(facts::resolve_numbers_in(state, event, party).event));
     party = key.party();
     TRY_ASSIGN(correction_signer_, load_chosen_key(wallet_, key));
     key_name = !key.holder().empty() ? "key of the office " + key.holder()
@@ -99,7 +99,7 @@ void EventSubmission::review_correction(const SignedBytes& envelope) {
   const auto forecast = current_state().read([&](const StateReader& state) -> FoundCorrection {
     const auto applied = ledger::apply_envelope(state, guidance::LedgerStatus(*status_).block, **opened);
     if (!applied) return std::nullopt;
-    return find_correction(guidance::state_with(state, applied->changes),
+    return find_correction(facts::state_with(state, applied->changes),
                            [&](const auto& reader) { return reader.result_of(event_, envelope.id.view()); });
   });
   if (!forecast) warn("the changes of this correction cannot be shown: " + forecast.error().to_string());
@@ -133,7 +133,7 @@ bool EventSubmission::was_undone(const Digest& envelope_id) {
   const auto search = [&](const StateReader& state) {
     const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(number_);
     return certificate &&
-           std::ranges::any_of(guidance::applied_corrections(state, certificate->last_correction()), undoes);
+           std::ranges::any_of(facts::applied_corrections(state, certificate->last_correction()), undoes);
   };
   return current_state().read(search).value_or(false);
 }

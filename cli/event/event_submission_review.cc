@@ -19,12 +19,12 @@
 #include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/terminal/table.h"
+#include "node/facts/concerns/assessor.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/actions.h"
-#include "node/guidance/concerns/assessor.h"
 #include "node/guidance/rows/write_off_lines.h"
 #include "node/guidance/seals.h"
 #include "node/guidance/stock/allocator.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/guidance/warnings/document_warnings.h"
 #include "node/guidance/warnings/repeat_finder.h"
 #include "proto/base/civil_time.h"
@@ -79,7 +79,7 @@ std::string EventSubmission::with_leading_zeros(const EventKind& event, const st
     return padded_if_recorded(config_, context_.timeout_ms(), typed);
   const std::string padded = is_certificate_number(typed) ? typed : parse_typed_number(typed).suggestion;
   if (event.name != "cert.record" || padded.empty()) return typed;
-  const auto respell = [&](const StateReader& state) { return guidance::spelling_to_record(state, padded); };
+  const auto respell = [&](const StateReader& state) { return facts::spelling_to_record(state, padded); };
   auto number = state_of_any_node(config_, context_.timeout_ms()).read(respell);
   if (!number) number = genesis_records(genesis_).read(respell);
   if (number.value() != typed) context_.err << "The ledger writes " << printable(typed) << " as " << *number << ".\n";
@@ -119,7 +119,7 @@ void EventSubmission::fetch_advice(const v1::Event& event) {
   advice_.warnings = genesis_records(genesis_).read(from_genesis).value();
   // Silence would read as an all-clear.
   if (event.has_certificate_issue()) advice_.warnings.push_back(guidance::repeat_unchecked_warning());
-  using enum guidance::Facts;
+  using enum facts::Facts;
   if (!event_certificate_number(event).empty())
     advice_.concerns.missing = {kIncidents, kRestrictions, kTraderReports, kSources};
 }
@@ -184,12 +184,12 @@ std::string EventSubmission::next_step_text() {
   if (id.empty()) return text;
   const auto is_stopped = [&](const StateReader& state) {
     return std::ranges::any_of(certificates_named(state, id), [&](const v1::CertificateRecord& record) {
-      return guidance::Assessor(state, ledger_time_).own(record).level() == guidance::ConcernLevel::kStop;
+      return facts::Assessor(state, ledger_time_).own(record).level() == facts::ConcernLevel::kStop;
     });
   };
   // An assessment takes several requests, which an ordinary step does not need.
-  const bool may_have_stop = advice_.concerns.level() == guidance::ConcernLevel::kStop ||
-                             action_ == "cert.second_paper" || action_ == "cert.contest";
+  const bool may_have_stop = advice_.concerns.level() == facts::ConcernLevel::kStop || action_ == "cert.second_paper" ||
+                             action_ == "cert.contest";
   const bool has_stop = may_have_stop && current_state().read(is_stopped).value_or(true);
   return current_state()
       .read([&](const StateReader& state) {

@@ -14,9 +14,9 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "kimberlite/v1/stock.pb.h"
+#include "node/facts/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/vouching.h"
 #include "node/guidance/actions.h"
-#include "node/guidance/verdicts/printed_certificate.h"
-#include "node/guidance/verdicts/vouching.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
@@ -168,12 +168,12 @@ std::string next_step(std::string_view event) {
 
 std::string next_step(const v1::CertificateRecord& certificate, guidance::UnconnectedSides sides, bool has_corrections,
                       bool has_stop, bool lacks_note) {
-  const guidance::CertificateAssessment assessment = guidance::describe_state(certificate);
+  const facts::CertificateAssessment assessment = facts::describe_state(certificate);
   // An attestation leaves the state unchanged.
   const bool was_attested = !certificate.history().empty() && certificate.history().rbegin()->event() == "cert.attest";
-  std::string text = certificate.number() + ": " +
-                     (was_attested ? guidance::describe_voucher(certificate)
-                                   : guidance::fill_placeholders(assessment.text, assessment));
+  std::string text =
+      certificate.number() + ": " +
+      (was_attested ? facts::describe_voucher(certificate) : facts::fill_placeholders(assessment.text, assessment));
   if (certificate.closing_size() == 1 && certificate.state() != v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW &&
       !certificate.history().empty() && certificate.history().rbegin()->event() == "cert.close")
     return absl::StrCat(

@@ -12,7 +12,7 @@
 #include "cli/import/line_order.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/recording.pb.h"
-#include "node/guidance/verdicts/certificate_ids.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
@@ -109,7 +109,7 @@ Result<std::vector<v1::CertificateRecord>> ConfidentialImport::unopened_certific
     std::vector<v1::CertificateRecord> unopened;
     for (const std::string& number : records_concerned(event)) {
       if (!is_certificate_number(number)) continue;
-      for (const std::string& id : guidance::resolve_number(state, number, party)) {
+      for (const std::string& id : facts::resolve_number(state, number, party)) {
         auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(id);
         if (certificate && (certificate->exporter() == party || certificate->importer() == party) &&
             !std::ranges::all_of(values_of(*certificate), is_known))

@@ -8,14 +8,14 @@
 #include "kimberlite/v1/confidential.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/rules.pb.h"
+#include "node/facts/parameters.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/corrections/defaults.h"
 #include "node/guidance/corrections/filled_price.h"
 #include "node/guidance/on_ledger.h"
-#include "node/guidance/parameters.h"
 #include "node/guidance/rows/usual_in_file.h"
-#include "node/guidance/rules_view.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/recording/printed_certificates.h"
 #include "node/ledger/rules_version/rules_version.h"
@@ -103,7 +103,7 @@ Result<guidance::Advice> EventCompletion::advise(const guidance::SigningParty& s
 
 Result<v1::ReceiptPolicy> EventCompletion::receipt_policy(const std::string& party, TimeMs ledger_time) {
   return read(party,
-              [&](const StateReader& state) { return guidance::receipt_policy_in_force(state, party, ledger_time); });
+              [&](const StateReader& state) { return facts::receipt_policy_in_force(state, party, ledger_time); });
 }
 
 Result<std::uint32_t> EventCompletion::rules_version(const std::string& party) {
@@ -116,10 +116,9 @@ Result<v1::CertificateRecord> EventCompletion::certificate(const std::string& pa
 
 Result<v1::CertificateRecord> EventCompletion::find_certificate(const std::string& party, const std::string& number,
                                                                 bool reveals) {
-  const auto resolve = [&](const StateReader& state) { return guidance::resolve_number(state, number, party); };
+  const auto resolve = [&](const StateReader& state) { return facts::resolve_number(state, number, party); };
   TRY_ASSIGN(const auto ids, read(party, resolve, false));
-  if (ids.size() > 1)
-    return fail(Reason::UNKNOWN_CERTIFICATE, "number", guidance::ambiguous_number_message(number, ids));
+  if (ids.size() > 1) return fail(Reason::UNKNOWN_CERTIFICATE, "number", facts::ambiguous_number_message(number, ids));
   const auto get = [&](const StateReader& state) { return state.get(std::string(kCertificates) + ids.front()); };
   TRY_ASSIGN(const auto value, read(party, get, reveals));
   if (!value) TRY(backend_.check_records_current());
@@ -158,7 +157,7 @@ Result<v1::Event> EventCompletion::void_before_recording(const std::string& part
   // The ledger's refusal of the envelope explains why another certificate cannot be voided.
   if (!ledger::require_recorded(record)) return make_event(voiding);
   const auto void_locally = [&](const StateReader& state) {
-    guidance::RulesView rules(state, ledger_time);
+    facts::RulesView rules(state, ledger_time);
     v1::CertificateRecord voided = record;
     ledger::void_recording(rules.context(), voided);
     rules.context().transaction.store(std::string(kCertificates) + voided.number(), voided);

@@ -22,7 +22,7 @@
 #include "cli/nodes/submitter.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/concerns/advice.h"
+#include "node/guidance/advice.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/stock/declared_lots.h"
 #include "node/guidance/warnings/repeat_finder.h"
@@ -55,7 +55,7 @@ class EventCompletion {
   /// Makes all later reads return certificates with the prices that `open` reveals. The other prices are 0.
   void reveal_with(ValueOpener open) { open_ = std::move(open); }
   /// Sets the reader for whom advise() assesses certificates. The default reads no traders' messages.
-  void set_audience(guidance::Audience audience) { audience_ = std::move(audience); }
+  void set_audience(facts::Audience audience) { audience_ = std::move(audience); }
   /// Sets the lines whose records are read ahead. `upcoming` may be empty.
   void set_upcoming(UpcomingIds upcoming) { read_ahead_.set_upcoming(std::move(upcoming)); }
   /// Sets a function that is called after each request for records. It must not use this object.
@@ -141,7 +141,7 @@ class EventCompletion {
   RecordReadAhead read_ahead_;
   RemoteState state_;
   ValueOpener open_;  ///< empty on a network with plaintext values
-  guidance::Audience audience_;
+  facts::Audience audience_;
   guidance::RepeatFinder repeats_;
   guidance::TraderDirectory traders_;
   guidance::DeclaredLots lots_;

@@ -93,14 +93,14 @@ void print_line_texts(const std::vector<LineResult>& lines, std::string_view tit
 
 /// Returns the line's notes, or else its checks and stops. The stops that kept the line out are in its message.
 std::vector<std::string> concern_texts(const LineResult& result, bool wants_notes) {
-  guidance::Concerns selected;
-  for (const guidance::Concern& concern : result.advice.concerns.list) {
+  facts::Concerns selected;
+  for (const facts::Concern& concern : result.advice.concerns.list) {
     const bool is_in_message =
-        concern.level == guidance::ConcernLevel::kStop && std::ranges::count(result.advice.stops, concern.code()) > 0;
-    if ((concern.level == guidance::ConcernLevel::kNote) == wants_notes && !is_in_message)
+        concern.level == facts::ConcernLevel::kStop && std::ranges::count(result.advice.stops, concern.code()) > 0;
+    if ((concern.level == facts::ConcernLevel::kNote) == wants_notes && !is_in_message)
       selected.list.push_back(concern);
   }
-  return guidance::concern_lines(selected);
+  return facts::concern_lines(selected);
 }
 
 bool is_repeat_unchecked(const guidance::EventWarning& warning) {
@@ -110,7 +110,7 @@ bool is_repeat_unchecked(const guidance::EventWarning& warning) {
 }  // namespace
 
 void ImportAdvice::add(const LineResult& result) {
-  const guidance::Concerns& concerns = result.advice.concerns;
+  const facts::Concerns& concerns = result.advice.concerns;
   unchecked.missing.insert(concerns.missing.begin(), concerns.missing.end());
   unchecked.hidden.insert(concerns.hidden.begin(), concerns.hidden.end());
   if (result.advice.warnings.empty() && concerns.list.empty()) return;
@@ -121,7 +121,7 @@ void ImportAdvice::add(const LineResult& result) {
 }
 
 void ImportAdvice::add_to(json::object& report) const {
-  guidance::add_to_json(unchecked, report);
+  facts::add_to_json(unchecked, report);
   if (!uncompared.empty()) report["uncompared"] = json::value_from(uncompared);
   report["doubts"] = json::array();
   for (const LineResult& result : lines) {
@@ -139,7 +139,7 @@ void ImportAdvice::add_to(json::object& report) const {
 void ImportAdvice::print_checks(std::ostream& out) const {
   const auto checks = [](const LineResult& result) { return concern_texts(result, false); };
   print_line_texts(lines, "Check the goods of these rows:", "concern", checks, out);
-  if (const std::string text = guidance::describe_unchecked(unchecked); !text.empty()) out << '\n' << text << '\n';
+  if (const std::string text = facts::describe_unchecked(unchecked); !text.empty()) out << '\n' << text << '\n';
   if (has_unchecked_repeats) out << '\n' << guidance::repeat_unchecked_warning().text << '\n';
   if (!uncompared.empty()) out << '\n';
   for (const auto& [column, rows] : uncompared)

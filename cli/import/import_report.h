@@ -13,7 +13,7 @@
 #include "cli/import/connecting/history_report.h"
 #include "cli/import/review/signing_review.h"
 #include "cli/terminal/exit_code.h"
-#include "node/guidance/concerns/advice.h"
+#include "node/guidance/advice.h"
 #include "proto/base/error.h"
 #include "proto/base/explanation.h"
 
@@ -51,7 +51,7 @@ struct LineResult {
 /// The warnings and concerns of the lines that an import sent or stopped.
 struct ImportAdvice {
   std::vector<LineResult> lines;       ///< only those with a warning or a concern
-  guidance::Concerns unchecked;        ///< the facts that were not checked for at least one line; its list is empty
+  facts::Concerns unchecked;           ///< the facts that were not checked for at least one line; its list is empty
   bool has_unchecked_repeats = false;  ///< Only the first of `lines` that this applies to keeps that warning.
   /// the number of rows with a value that the ledger cannot confirm, by column; confidential prices are counted apart
   std::map<std::string, std::uint64_t> uncompared;

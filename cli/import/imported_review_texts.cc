@@ -5,7 +5,7 @@
 
 #include "cli/home/files.h"
 #include "cli/home/review_file.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
 #include "node/ledger/reviews/review_record.h"
 #include "node/ledger/reviews/reviews.h"
 #include "node/ledger/transaction.h"
@@ -82,7 +82,7 @@ Result<v1::Event> ReviewTexts::reveal_findings(const StateReader& state, TimeMs 
   const auto key = records.find<v1::KeyRecord>(signer.key->public_key().hex());
   if (!key || key->party() != signer.party)
     return fail(Reason::UNKNOWN_KEY, "", "the signing key is not registered for " + signer.party);
-  guidance::RulesView rules(state, ledger_time, *key);
+  facts::RulesView rules(state, ledger_time, *key);
   TRY(ledger::apply(rules.context(), publish));
   return make_event(publish);
 }

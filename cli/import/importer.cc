@@ -14,10 +14,10 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/corrections/review.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/seals.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/civil_time.h"
 #include "proto/messages/envelope.h"
@@ -233,7 +233,7 @@ Result<Signer> Importer::signer_of(const v1::Event& event, const std::string& pa
       authorizing_motion(open_event(event).value()).empty()) {
     const auto choose = [&](const StateReader& state) {
       return CorrectionKeys{state, ledger_now(), wallet_, party, ""}.choose(
-          guidance::resolve_numbers_in(state, event, party).event);
+          facts::resolve_numbers_in(state, event, party).event);
     };
     TRY_ASSIGN(const auto key, completion_.read_stored(party, choose));
     if (key) return load_chosen_key(wallet_, *key);

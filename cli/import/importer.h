@@ -64,7 +64,7 @@ struct ImportOptions {
   std::uint64_t pace = 0;                 ///< maximum lines per second, sent one at a time; 0 for no limit
   std::vector<std::string> despite = {};  ///< the codes of the stops that do not keep a line out
   /// Optional. Returns the reader for whom the concerns of an office's lines are assessed. Called once for each party.
-  std::function<guidance::Audience(const Signer&)> audience_of = {};
+  std::function<facts::Audience(const Signer&)> audience_of = {};
   /// Optional. Finds the certificates on the ledger that a line may repeat.
   guidance::TableLookup tables = {};
   /// Optional. Finds the registered traders and the earlier write-offs.
@@ -235,7 +235,7 @@ class Importer {
   guidance::WriteOffLines write_offs_{options_.list_records, options_.stock, options_.height};
   guidance::Allocator allocator_{options_.stock};
   std::vector<std::pair<const registers::ImportLine*, LineResult>> corrections_;  ///< lines for report_corrections()
-  std::map<std::string, guidance::Audience> audiences_;                           ///< by party
+  std::map<std::string, facts::Audience> audiences_;                              ///< by party
   /// signed envelopes that are not sent yet, each with its party
   std::vector<std::pair<SignedBytes, std::string>> unsent_;
   std::map<Digest, ActiveLine> in_flight_;  ///< lines awaiting a verdict, by envelope id, including unsent ones

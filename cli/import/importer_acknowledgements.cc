@@ -5,6 +5,7 @@
 
 #include "cli/import/importer.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/phase.h"
 #include "node/guidance/seals.h"
 #include "proto/rules_features.h"
 
@@ -14,9 +15,7 @@ namespace {
 constexpr std::string_view kNotAskedCause = "refused before the importer was asked";
 
 bool can_be_acknowledged(const v1::CertificateRecord& certificate) {
-  return !certificate.has_acknowledgement() &&
-         (certificate.state() == v1::CERTIFICATE_STATE_SHIPPED ||
-          certificate.state() == v1::CERTIFICATE_STATE_ARRIVED || certificate.state() == v1::CERTIFICATE_STATE_HELD);
+  return !certificate.has_acknowledgement() && facts::is_in_phase(certificate, {facts::kUnderWay});
 }
 
 /// Returns whether the trader has reported the event's figures, now or before a correction.

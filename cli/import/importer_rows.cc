@@ -12,10 +12,10 @@
 #include "cli/import/importer.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/rows/cancelled_rows.h"
 #include "node/guidance/rows/paper_history.h"
 #include "node/guidance/rows/row_plan.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -140,7 +140,7 @@ Result<void> Importer::start_row(ActiveLine active) {
   LineResult& result = active.result;
   if (active.line->printed) {
     TRY_ASSIGN(result.subject, completion_.read_stored(result.party, [&](const StateReader& state) {
-      return guidance::spelling_to_record(state, result.subject);
+      return facts::spelling_to_record(state, result.subject);
     }));
   }
   TRY_ASSIGN(const auto plan, plan_for(active));

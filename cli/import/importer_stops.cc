@@ -26,10 +26,9 @@ Explanation stop_message(const LineResult& result) {
   const auto add_stop = [&](const std::string& text) {
     causes.push_back(absl::StrCat("STOP: ", absl::StripSuffix(text, ".")));
   };
-  for (const guidance::Concern& concern : advice.concerns.list) {
-    if (concern.level != guidance::ConcernLevel::kStop || std::ranges::count(advice.stops, concern.code()) == 0)
-      continue;
-    add_stop(guidance::describe(concern));
+  for (const facts::Concern& concern : advice.concerns.list) {
+    if (concern.level != facts::ConcernLevel::kStop || std::ranges::count(advice.stops, concern.code()) == 0) continue;
+    add_stop(facts::describe(concern));
   }
   for (const guidance::EventWarning& warning : advice.warnings)
     if (std::ranges::count(kStoppingWarnings, warning.name) > 0 && std::ranges::count(advice.stops, warning.name) > 0)
@@ -69,7 +68,7 @@ Result<void> Importer::add_advice(ActiveLine& active, const v1::Event& event) {
   const Signer& signer = active.current.signer;
   const bool is_office = options_.audience_of && !is_signed_by_trader(event);
   if (is_office && !audiences_.contains(signer.party)) audiences_[signer.party] = options_.audience_of(signer);
-  completion_.set_audience(is_office ? audiences_.at(signer.party) : guidance::Audience());
+  completion_.set_audience(is_office ? audiences_.at(signer.party) : facts::Audience());
   const boost::json::value* weight = active.line->filled_fields->if_contains("carats");
   const bool names_consignee = active.line->foreign_party && !active.line->foreign_party->name.empty();
   TRY_ASSIGN(guidance::Advice advice, completion_.advise({signer.party, ledger_now(), names_consignee}, event,

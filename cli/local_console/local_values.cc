@@ -17,10 +17,10 @@
 #include "cli/nodes/value_reader.h"
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/completion_request.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/opening.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -204,7 +204,7 @@ Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const 
       corrections = {*correction};
       return correction->after().certificate();
     }
-    const std::vector<std::string> ids = guidance::resolve_number(state, typed, user.party);
+    const std::vector<std::string> ids = facts::resolve_number(state, typed, user.party);
     auto found = ids.size() == 1 ? ledger::Transaction(state).find<v1::CertificateRecord>(ids.front()) : std::nullopt;
     if (found && !user.is_restricted()) corrections = guidance::corrections_to_open(state, *found);
     return found;

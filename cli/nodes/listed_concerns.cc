@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "cli/nodes/table_queries.h"
-#include "node/guidance/concerns/title_line.h"
+#include "node/facts/concerns/title_line.h"
 #include "node/tables/query.h"
 #include "node/tables/schema_views.h"
 #include "proto/base/civil_time.h"
@@ -32,18 +32,18 @@ const boost::json::array& listed_array_at(const boost::json::object& object, std
 }
 
 /// Reads an entry of /v1/concerns. Returns nullopt if it is damaged, or of a kind that this release lacks.
-std::optional<guidance::Concern> parse_listed_concern(const boost::json::value& entry) {
-  using enum guidance::ConcernLevel;
+std::optional<facts::Concern> parse_listed_concern(const boost::json::value& entry) {
+  using enum facts::ConcernLevel;
   const boost::json::object* object = entry.if_object();
   if (object == nullptr) return std::nullopt;
-  guidance::Concern concern{.kind = guidance::concern_kind(text_at(*object, "code")),
-                            .level = kStop,
-                            .party = std::string(text_at(*object, "party")),
-                            .at = parse_time(text_at(*object, "at")).value_or(TimeMs{}),
-                            .source = std::string(text_at(*object, "source")),
-                            .is_withheld = object->contains("withheld")};
+  facts::Concern concern{.kind = facts::concern_kind(text_at(*object, "code")),
+                         .level = kStop,
+                         .party = std::string(text_at(*object, "party")),
+                         .at = parse_time(text_at(*object, "at")).value_or(TimeMs{}),
+                         .source = std::string(text_at(*object, "source")),
+                         .is_withheld = object->contains("withheld")};
   for (const auto level : {kNote, kCheck})
-    if (text_at(*object, "level") == guidance::level_name(level)) concern.level = level;
+    if (text_at(*object, "level") == facts::level_name(level)) concern.level = level;
   if (const auto* values = object->if_contains("values"); values != nullptr && values->is_object())
     concern.values = values->get_object();
   const boost::json::value* cause = concern.values.if_contains("cause");
@@ -59,29 +59,29 @@ Result<boost::json::object> fetch_concerns(const Context& context, std::span<con
 }
 
 void add_concerns_of_hidden_records(const Context& context, const v1::CertificateRecord& certificate,
-                                    guidance::CertificateAssessment& assessment) {
-  guidance::Concerns& concerns = assessment.concerns;
+                                    facts::CertificateAssessment& assessment) {
+  facts::Concerns& concerns = assessment.concerns;
   if (concerns.hidden.empty()) return;
   const boost::json::object response =
       fetch_concerns(context, std::span(&certificate.number(), 1)).value_or(boost::json::object());
   const boost::json::array& records = listed_array_at(response, "records");
   if (records.empty() || !records.front().is_object()) {
-    if (concerns.hidden.contains(guidance::Facts::kSources)) concerns.missing.insert(guidance::Facts::kSources);
+    if (concerns.hidden.contains(facts::Facts::kSources)) concerns.missing.insert(facts::Facts::kSources);
     return;
   }
   std::set<std::pair<std::string_view, std::string>> known;
-  for (const guidance::Concern& concern : concerns.list) known.emplace(concern.code(), concern.source);
+  for (const facts::Concern& concern : concerns.list) known.emplace(concern.code(), concern.source);
   for (const boost::json::value& entry : listed_array_at(records.front().get_object(), "concerns")) {
-    std::optional<guidance::Concern> concern = parse_listed_concern(entry);
+    std::optional<facts::Concern> concern = parse_listed_concern(entry);
     if (!concern) {
       concerns.missing.insert(concerns.hidden.begin(), concerns.hidden.end());
     } else if (!known.contains({concern->code(), concern->source})) {
       const auto place =
-          std::ranges::upper_bound(concerns.list, concern->level, std::greater(), &guidance::Concern::level);
+          std::ranges::upper_bound(concerns.list, concern->level, std::greater(), &facts::Concern::level);
       concerns.list.insert(place, *std::move(concern));
     }
   }
-  guidance::derive_verdict_from_concerns(certificate, assessment);
+  facts::derive_verdict_from_concerns(certificate, assessment);
 }
 
 void ListedConcerns::fetch(const std::vector<std::string>& ids) {
@@ -118,7 +118,7 @@ std::string ListedConcerns::summary(const std::string& id) const {
   for (std::size_t index = 0; index < std::min(concerns.size(), kTitlesInRowMax); ++index)
     if (const boost::json::object* concern = concerns[index].if_object())
       parts.push_back(
-          guidance::title_line(text_at(*concern, "level"), text_at(*concern, "title"), text_at(*concern, "source")));
+          facts::title_line(text_at(*concern, "level"), text_at(*concern, "title"), text_at(*concern, "source")));
   if (concerns.size() > kTitlesInRowMax) parts.push_back(absl::StrCat(concerns.size() - kTitlesInRowMax, " more"));
   for (const boost::json::value& facts : listed_array_at(record->second, "unchecked"))
     if (facts.is_string()) parts.push_back(absl::StrCat(facts.get_string().c_str(), " not checked"));
@@ -130,7 +130,7 @@ bool ListedConcerns::has_stop(const std::string& id) const {
   if (record == records_.end()) return false;
   return std::ranges::any_of(listed_array_at(record->second, "concerns"), [](const boost::json::value& concern) {
     return concern.is_object() &&
-           text_at(concern.get_object(), "level") == guidance::level_name(guidance::ConcernLevel::kStop);
+           text_at(concern.get_object(), "level") == facts::level_name(facts::ConcernLevel::kStop);
   });
 }
 

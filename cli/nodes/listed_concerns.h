@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "cli/terminal/context.h"
-#include "node/guidance/concerns/concern.h"
-#include "node/guidance/verdicts/printed_certificate.h"
+#include "node/facts/concerns/concern.h"
+#include "node/facts/verdicts/printed_certificate.h"
 #include "node/tables/query_result.h"
 
 namespace kimberlite::cli {
@@ -27,7 +27,7 @@ Result<boost::json::object> fetch_concerns(const Context& context, std::span<con
 /// Adds the concerns that a node finds in records that the reader may not read, and updates the verdict. It asks only
 /// if some facts are hidden. Without a usable response, hidden sources count as not checked.
 void add_concerns_of_hidden_records(const Context& context, const v1::CertificateRecord& certificate,
-                                    guidance::CertificateAssessment& assessment);
+                                    facts::CertificateAssessment& assessment);
 
 class ListedConcerns {
  public:

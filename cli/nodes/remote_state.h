@@ -12,7 +12,7 @@
 #include <string_view>
 #include <type_traits>
 
-#include "node/guidance/concerns/assessor.h"
+#include "node/facts/concerns/assessor.h"
 #include "proto/base/error.h"
 #include "proto/state/state_reader.h"
 
@@ -58,7 +58,7 @@ class RemoteState {
     Error error;
   };
   /// The exception for a record that the nodes refuse to show. An assessment of concerns catches it, and goes on.
-  struct FetchDenied : FetchFailed, guidance::RecordUnavailable {};
+  struct FetchDenied : FetchFailed, facts::RecordUnavailable {};
 
   class Records : public StateReader {
    public:

@@ -20,7 +20,7 @@
 namespace kimberlite::cli {
 namespace {
 
-using MessagesByCertificate = std::map<std::string, std::vector<guidance::TraderMessage>>;
+using MessagesByCertificate = std::map<std::string, std::vector<facts::TraderMessage>>;
 
 Result<MessagesByCertificate> fetch_trader_messages(const NodeAddress& node, std::int64_t timeout_ms) {
   const auto body = call_unless_silent(node, {NodePort::kHttp, timeout_ms}, [&] {
@@ -42,14 +42,14 @@ Result<MessagesByCertificate> fetch_trader_messages(const NodeAddress& node, std
   return messages;
 }
 
-guidance::Audience audience_of_key(const ClientConfig& config, std::int64_t timeout_ms,
-                                   std::shared_ptr<const AccessKey> key) {
+facts::Audience audience_of_key(const ClientConfig& config, std::int64_t timeout_ms,
+                                std::shared_ptr<const AccessKey> key) {
   if (config.nodes.empty() || !key || !key->is_governments()) return {};
   NodeAddress node = config.node_for(key->party());
   if (node.http.empty()) return {};
   node.access_key = std::move(key);
   const auto fetched = std::make_shared<std::optional<Result<MessagesByCertificate>>>();
-  return {.messages = [=](const v1::CertificateRecord& certificate) -> Result<std::vector<guidance::TraderMessage>> {
+  return {.messages = [=](const v1::CertificateRecord& certificate) -> Result<std::vector<facts::TraderMessage>> {
     const std::string& party = node.access_key->party();
     if (certificate.exporter() != party && certificate.importer() != party) return {};
     if (!*fetched) *fetched = fetch_trader_messages(node, std::min(timeout_ms, kTraderMessagesTimeoutMs));
@@ -60,12 +60,12 @@ guidance::Audience audience_of_key(const ClientConfig& config, std::int64_t time
 
 }  // namespace
 
-guidance::Audience office_audience(const ClientConfig& config, std::int64_t timeout_ms) {
+facts::Audience office_audience(const ClientConfig& config, std::int64_t timeout_ms) {
   return audience_of_key(config, timeout_ms, config.nodes.empty() ? nullptr : config.nodes.front().access_key);
 }
 
-guidance::Audience signers_audience(const ClientConfig& config, std::int64_t timeout_ms, const Signer& signer,
-                                    const Digest& chain_id) {
+facts::Audience signers_audience(const ClientConfig& config, std::int64_t timeout_ms, const Signer& signer,
+                                 const Digest& chain_id) {
   if (!needs_pin_for_each_signature(*signer.key))
     return audience_of_key(config, timeout_ms, std::make_shared<const AccessKey>(signer.party, *signer.key, chain_id));
   const AccessKey* configured = config.nodes.empty() ? nullptr : config.nodes.front().access_key.get();

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/guidance/concerns/related_records.h"
+#include "node/facts/concerns/related_records.h"
 #include "proto/log/tile_path.h"
 #include "proto/state/outside_signatures.h"
 #include "proto/state/state_reader.h"
@@ -101,10 +101,10 @@ class CurrentRecordSink final : public AuditSink {
   void set_recoveries(std::vector<Recovery> /*recoveries*/) override {}
   void set_final_state(const DiskMap& state) override {
     const ReplayedStateReader reader(state);
-    std::set<std::string> keys = guidance::related_to_certificate(reader, records_.block_time, file_.proven.key,
-                                                                  [](const auto&, const auto&) { return true; });
+    std::set<std::string> keys = facts::related_to_certificate(reader, records_.block_time, file_.proven.key,
+                                                               [](const auto&, const auto&) { return true; });
     if (file_.evidence)
-      keys.merge(guidance::related_to_chain(reader, records_.block_time, file_.evidence->assessed_keys()));
+      keys.merge(facts::related_to_chain(reader, records_.block_time, file_.evidence->assessed_keys()));
     for (const auto& [key, value] : file_.values()) keys.insert(key);
     for (const std::string& key : keys) records_.values.emplace(key, state.find(key));
   }

@@ -20,7 +20,7 @@
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/custody/chain_rows.h"
-#include "node/guidance/verdicts/vouching.h"
+#include "node/facts/verdicts/vouching.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
@@ -80,8 +80,8 @@ std::string describe_step(const Step& step) {
                                  ? absl::StrCat(", origin ", absl::StrReplaceAll(goods.origins, {{"; ", " or "}}))
                                  : "";
   if (!goods.added.empty())
-    return absl::StrCat(guidance::describe_added_stock(goods.motion, goods.added, goods.cause), ", held by ",
-                        goods.holder, origin);
+    return absl::StrCat(facts::describe_added_stock(goods.motion, goods.added, goods.cause), ", held by ", goods.holder,
+                        origin);
   if (goods.state.empty()) return absl::StrCat("opening stock of ", goods.holder, origin);
   return absl::StrCat(goods.exporter, " to ", goods.importer, ", issue date ", goods.issue_date, ", ",
                       tables::readable_name(goods.state), origin, goods.is_contested ? ", CONTESTED" : "",
@@ -91,7 +91,7 @@ std::string describe_step(const Step& step) {
 
 /// Describes a draw by the record at its farther end.
 std::string describe_link(const Step::Draw& draw, const Step& far) {
-  return absl::StrCat(draw.is_allocated ? std::string(guidance::kAllocatedMark) + ": " : "", describe_step(far));
+  return absl::StrCat(draw.is_allocated ? std::string(facts::kAllocatedMark) + ": " : "", describe_step(far));
 }
 
 std::string voucher_of_step(const Step& step) {
@@ -179,14 +179,14 @@ constexpr std::string_view kStatesWithoutGoods[] = {"pending_coapproval", "voide
 std::vector<EvidenceHeadline> evidence_headlines(const custody::VerifiedEvidence& evidence,
                                                  const ChainConcerns& concerns) {
   std::vector<EvidenceHeadline> headlines;
-  if (concerns.level() == guidance::ConcernLevel::kStop)
+  if (concerns.level() == facts::ConcernLevel::kStop)
     headlines.push_back({"stop", "GOODS MUST BE STOPPED: Read the concerns below before you rely on this chain."});
   if (const std::string& state = evidence.ancestry.front().goods.state;
       std::ranges::count(kStatesWithoutGoods, std::string_view(state)) > 0)
     headlines.push_back(
         {"unusable", absl::StrCat("NOT VALID FOR A SHIPMENT: The certificate's state is \"",
                                   tables::readable_name(state), "\". If goods are presented with it, hold them.")});
-  if (concerns.level() == guidance::ConcernLevel::kCheck)
+  if (concerns.level() == facts::ConcernLevel::kCheck)
     headlines.push_back({"check", "CONCERNS: Look into each concern below before you rely on this chain."});
   if (evidence.omits_reexports)
     headlines.push_back(

@@ -35,8 +35,8 @@ std::string limits_of_total(const ProvenState& proven) {
 }
 
 /// Returns the file's own verdict. Its receipt is unqualified only if the log shows that the file is current.
-std::optional<guidance::CertificateAssessment> assess_compared_file(const VerifiedFile& file,
-                                                                    const LogComparison& comparison) {
+std::optional<facts::CertificateAssessment> assess_compared_file(const VerifiedFile& file,
+                                                                 const LogComparison& comparison) {
   auto assessment = assess_proven_certificate(file.proven, file.genesis);
   if (!assessment || assessment->receipt.empty() || comparison.is_current()) return assessment;
   std::string& receipt = assessment->receipt;

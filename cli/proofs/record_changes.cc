@@ -19,7 +19,7 @@ struct AssessmentOutline {
 };
 
 /// Returns the outline of the chain if there is one, and otherwise that of the certificate.
-AssessmentOutline outline_of_assessment(const std::optional<guidance::CertificateAssessment>& certificate,
+AssessmentOutline outline_of_assessment(const std::optional<facts::CertificateAssessment>& certificate,
                                         const std::optional<ChainConcerns>& chain) {
   AssessmentOutline outline;
   boost::json::object listed;
@@ -27,7 +27,7 @@ AssessmentOutline outline_of_assessment(const std::optional<guidance::Certificat
     chain->add_to_json(listed);
   } else if (certificate) {
     outline.verdict = certificate->verdict;
-    guidance::add_to_json(certificate->concerns, listed);
+    facts::add_to_json(certificate->concerns, listed);
   } else {
     return outline;
   }

@@ -10,7 +10,7 @@
 #include "cli/custody/chain_concerns.h"
 #include "cli/proofs/current_records.h"
 #include "cli/proofs/verified_file.h"
-#include "node/guidance/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/printed_certificate.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {
@@ -36,8 +36,8 @@ struct RecordChanges {
   Explanation obstacle = {};                    ///< why the result is incomplete, or empty
   std::optional<Height> height = {};            ///< the block that the file was compared with, if any record was read
   TimeMs block_time = {};
-  std::string state = {};                                       ///< the certificate's state now, or empty
-  std::optional<guidance::CertificateAssessment> verdict = {};  ///< the certificate's verdict now
+  std::string state = {};                                    ///< the certificate's state now, or empty
+  std::optional<facts::CertificateAssessment> verdict = {};  ///< the certificate's verdict now
   std::optional<ChainConcerns> chain = {};  ///< the concerns that the records of an evidence file have now
 };
 

@@ -7,8 +7,8 @@
 #include "kimberlite/v1/custody.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/proof.pb.h"
-#include "node/guidance/concerns/proven_records.h"
-#include "node/guidance/verdicts/certificate_ids.h"
+#include "node/facts/concerns/proven_records.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "proto/base/assert.h"
 #include "proto/base/formats.h"
 #include "proto/messages/strict.h"
@@ -59,7 +59,7 @@ std::string limits_of_absence(const ProvenState& proven, const GenesisDocument& 
   const std::string caveat = " The proof does not show whether a printed certificate with this number is genuine.";
   if (!proven.key.starts_with(kProvenRecordings) && !proven.key.starts_with(kProvenCertificate)) return "";
   const auto spellings =
-      genesis_records(genesis).read([&](const StateReader& state) { return guidance::spellings_of_id(state, number); });
+      genesis_records(genesis).read([&](const StateReader& state) { return facts::spellings_of_id(state, number); });
   if (spellings && spellings->size() > 1)
     return "The ledger may have this number as " + spellings->back() + "." + caveat;
   if (proven.key.starts_with(kProvenRecordings)) return "No importer had recorded " + number + " from paper." + caveat;
@@ -73,11 +73,11 @@ std::string limits_of_absence(const ProvenState& proven, const GenesisDocument& 
          caveat;
 }
 
-std::optional<guidance::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,
-                                                                         const GenesisDocument& genesis) {
+std::optional<facts::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,
+                                                                      const GenesisDocument& genesis) {
   if (!proven.key.starts_with(kProvenCertificate) || !limits_of_absence(proven, genesis).empty()) return std::nullopt;
-  if (!proven.value) return guidance::assessment_with(v1::PAPER_VERDICT_NOT_ISSUED);
-  return guidance::assess_proof(proven, genesis.genesis->clock() == v1::CLOCK_REPLAY);
+  if (!proven.value) return facts::assessment_with(v1::PAPER_VERDICT_NOT_ISSUED);
+  return facts::assess_proof(proven, genesis.genesis->clock() == v1::CLOCK_REPLAY);
 }
 
 }  // namespace kimberlite::cli

@@ -8,7 +8,7 @@
 
 #include "cli/witness/signed_log.h"
 #include "node/custody/evidence.h"
-#include "node/guidance/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/printed_certificate.h"
 #include "proto/base/error.h"
 #include "proto/genesis/genesis.h"
 #include "proto/state/state_proof.h"
@@ -41,7 +41,7 @@ std::string limits_of_absence(const ProvenState& proven, const GenesisDocument& 
 
 /// Returns the verdict on the certificate in the proof, as of the proof's block. Returns nullopt if the proof is about
 /// another kind of record, or is inconclusive.
-std::optional<guidance::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,
-                                                                         const GenesisDocument& genesis);
+std::optional<facts::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,
+                                                                      const GenesisDocument& genesis);
 
 }  // namespace kimberlite::cli

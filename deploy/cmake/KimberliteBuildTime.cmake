@@ -8,8 +8,8 @@ set(computing_targets
   test_ledger test_world twins_network)
 # These targets mostly put messages together, and leave the heavy work to libraries and the targets above.
 set(coordinating_targets
-  kimberlite_access kimberlite_api kimberlite_cli kimberlite_commands kimberlite_guidance kimberlite_net kimberlite_office
-  kimberlite_registers kimberlite_runtime kimberlite_tables kimberlited)
+  kimberlite_access kimberlite_api kimberlite_cli kimberlite_commands kimberlite_facts kimberlite_guidance kimberlite_net
+  kimberlite_office kimberlite_registers kimberlite_runtime kimberlite_tables kimberlited)
 # These are optimized as little, but use no precompiled header.
 set(supporting_targets kimberlite_boost kimberlite_console kimberlite_rpc kimberlite_schema)
 

@@ -5,7 +5,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/api/epoch_links.h"
 #include "node/api/grpc_status.h"
-#include "node/guidance/concerns/related_records.h"
+#include "node/facts/concerns/related_records.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/printable.h"
 #include "proto/log/merkle_log.h"
@@ -180,7 +180,7 @@ void add_related(const storage::Snapshot& at, const access::Reader& reader, v1::
   const auto may_prove = [&](const std::string& key, const std::optional<std::string>& value) {
     return access::may_read_record(reader, key, value, &at).has_value();
   };
-  add_related(at, guidance::related_to_certificate(at, at.tip().block_time_ms, proof.key(), may_prove), proof);
+  add_related(at, facts::related_to_certificate(at, at.tip().block_time_ms, proof.key(), may_prove), proof);
 }
 
 }  // namespace kimberlite::api

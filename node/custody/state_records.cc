@@ -12,6 +12,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/custody/shares.h"
 #include "node/custody/step.h"
+#include "node/ledger/certificate/ship.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
@@ -162,8 +163,7 @@ CorrectedFacts corrected_facts_of(const v1::CorrectedRecord& copy) {
           .until_date = date_text(copy.licence().until_day()),
           .is_cancelled = copy.licence().cancelled() || copy.note().cancelled(),
           .has_allocated_sources = certificate.allocated(),
-          .ship_date = date_text(certificate.ship_day() != 0 ? certificate.ship_day()
-                                                             : day_of(TimeMs{certificate.shipped_ms()})),
+          .ship_date = date_text(ledger::day_of_shipment(certificate)),
           .mined_date = date_text(copy.note().mined_day()),
           .is_revoked = copy.licence().revoked_ms() != 0};
 }

@@ -12,12 +12,12 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "node/facts/rules_view.h"
 #include "node/guidance/completion.h"
 #include "node/guidance/corrections/review.h"
 #include "node/guidance/empty_field.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/placeholders.h"
-#include "node/guidance/rules_view.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
@@ -81,7 +81,7 @@ class ActionFinder {
     if (!begun) return std::nullopt;
     // corrections/offers.h offers these.
     if (involves_correction(*begun) && !answers_correction(event.name) &&
-        (is_correct_event(event.name) || is_in_force(state_, RulesFeature::kCorrections)))
+        (is_correct_event(event.name) || facts::is_in_force(state_, RulesFeature::kCorrections)))
       return std::nullopt;
     // The office has no party, because the record's key already has the id, which completion must not replace.
     const v1::Event completed =
@@ -200,7 +200,7 @@ std::string signing_party(const EventKind& event, const v1::CertificateRecord& c
 
 bool lacks_export_note(const StateReader& state, TimeMs ledger_time, const v1::CertificateRecord& certificate) {
   return certificate.state() == v1::CERTIFICATE_STATE_ISSUED &&
-         !ledger::require_notes(RulesView(state, ledger_time).context(), certificate);
+         !ledger::require_notes(facts::RulesView(state, ledger_time).context(), certificate);
 }
 
 std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, UnconnectedSides sides, bool has_corrections,

@@ -9,14 +9,14 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/stock.pb.h"
+#include "node/facts/parameters.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/source_origins.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/changed_ban.h"
 #include "node/guidance/corrections/defaults.h"
 #include "node/guidance/empty_field.h"
-#include "node/guidance/parameters.h"
-#include "node/guidance/rules_view.h"
-#include "node/guidance/source_origins.h"
 #include "node/guidance/stock/write_offs.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/registries.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -69,7 +69,7 @@ class Completion {
   [[nodiscard]] bool is_encrypted() const { return encrypted_value_of(*event_.kind, *event_.message) != nullptr; }
 
   const v1::Parameters& parameters() {
-    if (!parameters_) parameters_ = parameters_in_force(state_, ledger_time_);
+    if (!parameters_) parameters_ = facts::parameters_in_force(state_, ledger_time_);
     return *parameters_;
   }
 
@@ -118,7 +118,8 @@ class Completion {
     const std::int32_t first = event.GetReflection()->GetInt32(event, &issued);
     std::int32_t days = parameters().validity_days();
     // This limit stands for two calendar months, which are usually shorter. Older networks keep their released default.
-    if (days == kTwoMonthsDaysMax && is_in_force(state_, RulesFeature::kCorrections)) days = days_of_two_months(first);
+    if (days == kTwoMonthsDaysMax && facts::is_in_force(state_, RulesFeature::kCorrections))
+      days = days_of_two_months(first);
     const std::int64_t day = std::int64_t{first} + days;
     if (day > std::numeric_limits<std::int32_t>::max()) return nullptr;
     return json::value(format_date(static_cast<std::int32_t>(day)));
@@ -136,7 +137,7 @@ class Completion {
     const std::string number =
         event.GetReflection()->GetString(event, event.GetDescriptor()->FindFieldByName("number"));
     if (!is_certificate_number(number)) return nullptr;
-    RulesView rules(state_, ledger_time_);
+    facts::RulesView rules(state_, ledger_time_);
     const std::string holder = ledger::prefix_holder(rules.context(), number);
     return json::value(holder.empty() ? number.substr(0, number.find('-')) : holder);
   }
@@ -152,9 +153,10 @@ class Completion {
 /// Fills in the fields with the default FROM_SOURCES, which depend on each other. A single origin goes into `origin`,
 /// where released clients and printed certificates expect it.
 void fill_in_origins(const StateReader& state, v1::CertificateIssue& issue, json::object& filled) {
-  if (issue.basis() != v1::BASIS_REEXPORT || states_origin(issue) || !is_in_force(state, RulesFeature::kOriginSets))
+  if (issue.basis() != v1::BASIS_REEXPORT || states_origin(issue) ||
+      !facts::is_in_force(state, RulesFeature::kOriginSets))
     return;
-  auto origins = origins_of_sources(state, issue);
+  auto origins = facts::origins_of_sources(state, issue);
   if (!origins) return;
   // Allocated lots do not show that the stones have no other origin.
   if (issue.allocated()) origins->has_unknown = true;
@@ -172,7 +174,7 @@ void fill_in_origins(const StateReader& state, v1::CertificateIssue& issue, json
 
 Completed complete(const StateReader& state, TimeMs ledger_time, const Office& office, const v1::Event& event,
                    const json::object& typed) {
-  ResolvedEvent resolved = resolve_numbers_in(state, event, office.party);
+  facts::ResolvedEvent resolved = facts::resolve_numbers_in(state, event, office.party);
   json::object filled;
   for (const std::string& name : resolved.changed_fields) filled[name] = event_to_json(resolved.event).at(name);
   if (event.has_certificate_issue() && !office.party.empty())

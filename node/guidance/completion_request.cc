@@ -9,8 +9,10 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "kimberlite/v1/stock.pb.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/state_view.h"
+#include "node/guidance/advice.h"
 #include "node/guidance/completion.h"
-#include "node/guidance/concerns/advice.h"
 #include "node/guidance/corrections/blocking_reexports.h"
 #include "node/guidance/corrections/defaults.h"
 #include "node/guidance/corrections/filled_price.h"
@@ -26,8 +28,6 @@
 #include "node/guidance/rows/undrawn_exports.h"
 #include "node/guidance/rows/usual_in_file.h"
 #include "node/guidance/rows/write_off_lines.h"
-#include "node/guidance/rules_view.h"
-#include "node/guidance/state_view.h"
 #include "node/guidance/stock/allocator.h"
 #include "node/guidance/stock/declared_lots.h"
 #include "node/guidance/warnings/connection_warnings.h"
@@ -316,7 +316,7 @@ class RequestCompleter {
     }
     const CorrectionReader corrections{pending_, revealed_, now_};
     const bool reviews = request_.dry_run_key && involves_correction(completed.event) &&
-                         is_in_force(pending_, RulesFeature::kCorrections);
+                         facts::is_in_force(pending_, RulesFeature::kCorrections);
     if (const auto repeated = reviews ? corrections.repeated_by(completed.event, signer_, one.typed) : std::nullopt) {
       entry["on_ledger"] = true;
       entry["correction"] = review_to_json(*repeated);
@@ -382,8 +382,8 @@ class RequestCompleter {
     return context_.redact_record(key, std::move(value));
   }
 
-  [[nodiscard]] Audience audience() const {
-    Audience reader{.messages = context_.messages};
+  [[nodiscard]] facts::Audience audience() const {
+    facts::Audience reader{.messages = context_.messages};
     if (context_.redact_record)
       reader.may_read = [this](const std::string& key) { return redacted(key, pending_record(key)).has_value(); };
     return reader;
@@ -391,7 +391,7 @@ class RequestCompleter {
 
   /// Returns a record as the sender may see it, with the prices that the sender may open.
   [[nodiscard]] std::optional<std::string> shown(const StateReader& state, std::string_view key) const {
-    const StateView visible([&](std::string_view name) { return redacted(name, state.get(name)); });
+    const facts::StateView visible([&](std::string_view name) { return redacted(name, state.get(name)); });
     return is_confidential_ ? RevealedState(visible, opener_for(std::string(key))).get(key) : visible.get(key);
   }
 
@@ -454,7 +454,7 @@ class RequestCompleter {
     plaintext.erase("encrypted_value");
     entry["plaintext"] = std::move(plaintext);
 
-    const StateView state([this](std::string_view key) { return record_for_encryption(key); });
+    const facts::StateView state([this](std::string_view key) { return record_for_encryption(key); });
     Result<Encrypted> encrypted = [&]() -> Result<Encrypted> {
       TRY(check_filled_importer(state, completed, typed));
       if (context_.proven_state != nullptr)
@@ -497,7 +497,7 @@ class RequestCompleter {
 
   /// Looks for the event on the ledger as it was before this request.
   [[nodiscard]] EarlierEvent find_earlier(const TypedEvent& one, const v1::Event& completed) const {
-    const StateView state([this](std::string_view key) { return shown(context_.state, key); });
+    const facts::StateView state([this](std::string_view key) { return shown(context_.state, key); });
     if (completed.other().Is<v1::StockWriteOff>()) return find_on_ledger(state, completed, party_);
     const auto content = open_event(*one.event);
     const auto resolved = open_event(completed);
@@ -524,9 +524,9 @@ class RequestCompleter {
   RecordedLines recorded_;
   CorrectedLines corrected_;
   WriteOffLines write_offs_{context_.list_records, context_.tables, context_.status.height};
-  const StateView pending_{[this](std::string_view key) { return pending_record(key); }};
-  const StateView visible_{[this](std::string_view key) { return redacted(key, pending_record(key)); }};
-  const StateView revealed_{[this](std::string_view key) { return shown(pending_, key); }};
+  const facts::StateView pending_{[this](std::string_view key) { return pending_record(key); }};
+  const facts::StateView visible_{[this](std::string_view key) { return redacted(key, pending_record(key)); }};
+  const facts::StateView revealed_{[this](std::string_view key) { return shown(pending_, key); }};
   v1::KeyRecord signer_;
   std::string party_;
 };

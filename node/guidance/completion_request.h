@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/concerns/assessor.h"
+#include "node/facts/concerns/assessor.h"
 #include "node/guidance/next_block.h"
 #include "node/guidance/rows/row_request.h"
 #include "node/guidance/warnings/repeat_finder.h"
@@ -96,7 +96,7 @@ struct CompletionContext {
   /// The state from which the viewing keys and a certificate's parties are read, if `state` is not verified.
   const StateReader* proven_state = nullptr;
   /// The traders' messages, if the sender is an officer of the node's government.
-  decltype(Audience::messages) messages = {};
+  decltype(facts::Audience::messages) messages = {};
   /// Finds the registered traders. It is empty if the sender may not list them.
   RecordLister list_records = {};
 };

@@ -8,8 +8,8 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "node/facts/rules_view.h"
 #include "node/guidance/corrections/defaults.h"
-#include "node/guidance/rules_view.h"
 #include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/corrections/restatement.h"
@@ -292,7 +292,7 @@ Result<Encrypted> encrypt_prices(const EncryptionContext& context, const v1::Eve
 
   v1::KeyRecord signer;
   signer.set_party(context.party);
-  RulesView rules(context.state, context.ledger_time, signer);
+  facts::RulesView rules(context.state, context.ledger_time, signer);
   TRY_ASSIGN(const v1::CertificateRecord certificate, certificate_for(rules.context(), event, content));
   // An adoption keeps the recorded value, which the importer cannot open.
   if (event.has_receipt_confirm() && certificate.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY)

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "kimberlite/v1/meetings.pb.h"
-#include "node/guidance/parameters.h"
+#include "node/facts/parameters.h"
 #include "node/ledger/motions/reserved_matters.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
@@ -27,7 +27,7 @@ TimeMs default_motion_deadline(const StateReader& state, const v1::Event& event,
   if (!meeting.empty() &&
       !(has_feature(rules_version, RulesFeature::kReservedMatters) && ledger::is_reserved_matter(records, event)))
     return TimeMs{ledger_time.value + kMeetingObjectionMs};
-  const v1::Parameters parameters = parameters_in_force(state, ledger_time);
+  const v1::Parameters parameters = facts::parameters_in_force(state, ledger_time);
   const std::int32_t days = parameters.has_objection_days() ? parameters.objection_days() : kObjectionDaysDefault;
   const std::int64_t earliest_ms = ledger_time.value + days * kDayMs;
   const auto convened = meeting.empty() ? std::nullopt : records.find<v1::MeetingRecord>(meeting);

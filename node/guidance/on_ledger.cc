@@ -15,10 +15,11 @@
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "kimberlite/v1/stock.pb.h"
+#include "node/facts/phase.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/empty_field.h"
-#include "node/guidance/rules_view.h"
 #include "node/guidance/stock/write_offs.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
@@ -111,10 +112,8 @@ bool can_state_none(const google::protobuf::FieldDescriptor& field) {
 
 /// Returns EarlierEvent::why for the signer's own certificate.
 std::string_view conflict_with_issued(const v1::CertificateRecord& certificate) {
-  const v1::CertificateState state = certificate.state();
-  if (state == v1::CERTIFICATE_STATE_VOIDED || state == v1::CERTIFICATE_STATE_EXPIRED) return {};
-  const bool can_be_voided = state == v1::CERTIFICATE_STATE_ISSUED || state == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL;
-  return can_be_voided ? kContradictsIssued : "contradicts_used";
+  if (facts::is_in_phase(certificate, {facts::kUnused})) return {};
+  return facts::is_in_phase(certificate, {facts::kUnshipped}) ? kContradictsIssued : "contradicts_used";
 }
 
 /// Returns EarlierEvent::why for the signer's own receipt.
@@ -212,13 +211,13 @@ Explanation EarlierEvent::explain(const Explanation& message) const {
 
 EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, std::string_view party,
                             const json::object& typed) {
-  if (event.other().Is<v1::StockWriteOff>() && is_in_force(state, RulesFeature::kCorrections)) {
+  if (event.other().Is<v1::StockWriteOff>() && facts::is_in_force(state, RulesFeature::kCorrections)) {
     v1::StockWriteOff write_off;
-    resolve_numbers_in(state, event, party).event.other().UnpackTo(&write_off);
+    facts::resolve_numbers_in(state, event, party).event.other().UnpackTo(&write_off);
     return find_write_off(state, party, write_off);
   }
   if (std::ranges::find(kComparableEvents, event_name(event)) == kComparableEvents.end()) return {};
-  const v1::Event resolved = resolve_numbers_in(state, event, party).event;
+  const v1::Event resolved = facts::resolve_numbers_in(state, event, party).event;
   const auto content = open_event(resolved);
   if (!content) return {};
   const std::string_view kind = content->kind->name;
@@ -235,7 +234,7 @@ EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, st
     std::string_view why;
     if (resolved.has_certificate_issue() && certificate->exporter() == party) why = conflict_with_issued(*certificate);
     if ((kind == kReceipt || kind == kPrintedReceipt) && line->by() == party) why = conflict_with_receipt(*certificate);
-    const bool can_correct = line->by() == party && is_in_force(state, RulesFeature::kCorrections);
+    const bool can_correct = line->by() == party && facts::is_in_force(state, RulesFeature::kCorrections);
     const std::string_view remedy = can_correct ? remedy_for_entry(kind, *certificate, comparison) : "";
     return {true, std::move(comparison), id, why, remedy, note_on_corrections(*certificate)};
   };

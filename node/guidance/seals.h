@@ -1,4 +1,4 @@
-// Interprets what a trader says about a shipment's seals: intact, broken or nothing. Thread-safe: pure functions.
+// Tells an omitted answer about a shipment's seals from a negative one. Thread-safe: pure functions.
 #pragma once
 
 #include <boost/json.hpp>
@@ -9,13 +9,6 @@
 #include "proto/messages/schema.h"
 
 namespace kimberlite::guidance {
-
-/// Returns true if an acknowledgement, as an event or a record, casts doubt on the seals. That includes every omitted
-/// answer of the rules versions that cannot leave the seals unreported.
-template <typename Report>
-bool doubts_seals(const Report& report) {
-  return !report.seals_intact() && !report.seals_unreported();
-}
 
 inline bool can_leave_seals_unreported(std::uint32_t rules_version) {
   return field_option(*v1::ReceiptAcknowledge::descriptor()->FindFieldByName("seals_unreported")).since() <=

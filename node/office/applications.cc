@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/rules.h"
@@ -265,7 +265,7 @@ Result<void> check_zone_is_stated(const Session& session, const ApplicationConte
   TRY_ASSIGN(const auto event, parse_object(content.event, "event"));
   if (text_at(event, "basis") == "reexport" || event.contains("sources") || event.contains("allocated")) return {};
   if (event.contains("zone")) return {};
-  guidance::RulesView rules(session.ledger, ledger::ledger_time(session.ledger, session.now));
+  facts::RulesView rules(session.ledger, ledger::ledger_time(session.ledger, session.now));
   if (ledger::require_open_zone(rules.context(), session.participant, "")) return {};
   return fail(Reason::ZONE_NOT_ALLOWED, "zone",
               ledger::concat({"a certificate for diamonds mined in ", session.participant,

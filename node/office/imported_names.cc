@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/rules_view.h"
-#include "node/guidance/verdicts/certificate_ids.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/traders.h"
 #include "node/office/companies.h"
 #include "node/office/parties/certificate_names.h"
@@ -43,7 +43,7 @@ FillResult fill_company(Session& session, const RequestFields& entry) {
   if (!saved) {
     TRY(entry.required_text("name", kNameRule));
     // A mistyped pseudonym would otherwise pass this name on to the company that later gets it.
-    if (!ledger::is_registered_trader(guidance::RulesView(session.ledger, session.now).context(), session.participant,
+    if (!ledger::is_registered_trader(facts::RulesView(session.ledger, session.now).context(), session.participant,
                                       trader))
       return fail(Reason::UNKNOWN_TRADER, "trader", session.participant + " has not registered the trader " + trader,
                   "Correct the pseudonym, or enrol the company.");
@@ -60,8 +60,8 @@ FillResult fill_company(Session& session, const RequestFields& entry) {
 FillResult fill_foreign_party(Session& session, const RequestFields& entry) {
   TRY_ASSIGN(const auto number, entry.certificate_id());
   TRY_ASSIGN(const auto stated, entry.foreign_party());
-  const std::vector<std::string> ids = guidance::resolve_number(session.ledger, number, session.participant);
-  if (ids.size() > 1) return fail(Reason::BAD_REQUEST, "number", guidance::ambiguous_number_message(number, ids));
+  const std::vector<std::string> ids = facts::resolve_number(session.ledger, number, session.participant);
+  if (ids.size() > 1) return fail(Reason::BAD_REQUEST, "number", facts::ambiguous_number_message(number, ids));
   TRY_ASSIGN(const auto certificate, certificate_to_name(session, ids.front()));
   TRY_ASSIGN(const auto saved, foreign_party_on(session, certificate));
   return fill_gaps(saved, stated, [&](const ForeignParty& filled) -> Result<void> {

@@ -7,7 +7,7 @@
 
 #include "edits.h"
 #include "node/custody/chain_rows.h"
-#include "node/guidance/concerns/proven_records.h"
+#include "node/facts/concerns/proven_records.h"
 #include "proto/base/assert.h"
 #include "proto/messages/strict.h"
 #include "tests/unit/custody/sample_evidence.h"
@@ -74,10 +74,10 @@ void assess_with_edits(const custody::VerifiedEvidence& verified, const std::uin
   value = fuzz::apply_edits(value.value_or(""), data, size - 1);
   if (value->empty()) value.reset();
   const std::vector<std::string> keys = verified.assessed_keys();
-  for (const guidance::Concerns& concerns : guidance::assess_proven_chain(proven, false, verified.records, keys))
-    guidance::concern_lines(concerns);
+  for (const facts::Concerns& concerns : facts::assess_proven_chain(proven, false, verified.records, keys))
+    facts::concern_lines(concerns);
   proven.related.insert(verified.records.begin(), verified.records.end());
-  guidance::assess_proof(proven, size % 2 == 0);
+  facts::assess_proof(proven, size % 2 == 0);
 }
 
 void check_signed_edits(test::StateValues state, const std::uint8_t* data, std::size_t size) {

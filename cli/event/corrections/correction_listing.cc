@@ -22,10 +22,10 @@
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/value_reader.h"
 #include "kimberlite/v1/stock.pb.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/state_view.h"
 #include "node/guidance/completion_request.h"
 #include "node/guidance/corrections/offers.h"
-#include "node/guidance/rules_view.h"
-#include "node/guidance/state_view.h"
 #include "node/ledger/corrections/signatures.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/formats.h"
@@ -43,10 +43,10 @@ Result<void> read_corrections(const Context& context, const ClientConfig& config
   TRY_ASSIGN(const auto status, recent_status_of_any_node(config, context.timeout_ms()));
   TRY_ASSIGN(auto values, ValueReader::create(context.options, config));
   const auto read = [&](const StateReader& state) {
-    const guidance::StateView visible([&](std::string_view key) -> std::optional<std::string> {
+    const facts::StateView visible([&](std::string_view key) -> std::optional<std::string> {
       try {
         return state.get(key);
-      } catch (const guidance::RecordUnavailable&) {
+      } catch (const facts::RecordUnavailable&) {
         return std::nullopt;
       }
     });
@@ -137,7 +137,7 @@ void print_offers(std::ostream& out, const std::string& party, const guidance::C
 
 void print_correction_listing(const Context& context, const guidance::CorrectionReader& reader,
                               const ledger::BlockInfo& block, const CorrectionKeys& keys, const std::string& record) {
-  guidance::RulesView rules(reader.state, reader.ledger_time);
+  facts::RulesView rules(reader.state, reader.ledger_time);
   std::set<std::string> sides;
   for (const char* event : {"correct.certificate", "correct.trader", "correct.undo"})
     if (const auto proposer = guidance::proposer_of(rules.context(), event, record)) sides.insert(proposer->party);

@@ -9,7 +9,7 @@
 
 #include "cli/event/event_verbs.h"
 #include "cli/terminal/table.h"
-#include "node/guidance/corrections/changes.h"
+#include "node/facts/corrected_fields.h"
 #include "node/ledger/certificate/steps.h"
 #include "node/ledger/corrections/signatures.h"
 #include "proto/base/civil_time.h"
@@ -58,8 +58,8 @@ void print_correction(std::ostream& out, const v1::CorrectionRecord& correction)
         << '\n';
   Table table({"detail", "before", "after"});
   const auto or_none = [](const std::string& value) { return value.empty() ? "none" : value; };
-  for (const guidance::FieldChange& change : guidance::changes_between(correction.before(), correction.after()))
-    table.add({guidance::change_label(change), or_none(change.before), or_none(change.after)});
+  for (const facts::FieldChange& change : facts::changes_between(correction.before(), correction.after()))
+    table.add({facts::change_label(change), or_none(change.before), or_none(change.after)});
   if (table.empty()) return;
   out << '\n';
   table.print(out);

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "kimberlite/v1/recording.pb.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/rows/corrected_lines.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
@@ -13,7 +13,7 @@ namespace kimberlite::cli {
 
 std::optional<Error> pending_record(const StateReader& state, TimeMs ledger_time, const std::string& number,
                                     const std::vector<std::string>& parties) {
-  const std::string printed = guidance::spelling_to_record(state, std::string(printed_number_of(number)));
+  const std::string printed = facts::spelling_to_record(state, std::string(printed_number_of(number)));
   const v1::RecordingsRecord recordings = ledger::recordings_of(ledger::Transaction(state), printed);
   for (const v1::PendingCorrection& entry : recordings.proposals().pending()) {
     if (std::ranges::count(parties, entry.participant()) == 0) continue;

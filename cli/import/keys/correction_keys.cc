@@ -8,9 +8,9 @@
 #include <ranges>
 #include <utility>
 
+#include "node/facts/rules_view.h"
 #include "node/guidance/corrections/offers.h"
 #include "node/guidance/corrections/review.h"
-#include "node/guidance/rules_view.h"
 #include "node/ledger/corrections/signatures.h"
 #include "node/ledger/membership/signing_key.h"
 #include "proto/base/formats.h"
@@ -76,7 +76,7 @@ std::optional<std::string> earlier_undoer(const ledger::Transaction& records, co
 std::vector<v1::KeyRecord> CorrectionKeys::of(const std::string& code) const {
   std::vector<v1::KeyRecord> keys;
   if (!party.empty() && party != code) return keys;
-  guidance::RulesView view(state, ledger_time);
+  facts::RulesView view(state, ledger_time);
   const ledger::Context& rules = view.context();
   for (const auto& [holder, public_key] : wallet.official_keys(code)) {
     if (!office.empty() && office != holder) continue;
@@ -101,7 +101,7 @@ std::vector<v1::KeyRecord> CorrectionKeys::that_can(std::string_view event,
 Result<v1::KeyRecord> CorrectionKeys::choose(const v1::Event& event) const {
   TRY_ASSIGN(const EventContent content, open_event(event));
   const std::string record = required_record_key(content);
-  guidance::RulesView view(state, ledger_time);
+  facts::RulesView view(state, ledger_time);
   const ledger::Context& rules = view.context();
   if (guidance::answers_correction(content.kind->name)) {
     if (const auto correction = rules.transaction.load<v1::CorrectionRecord>(record))

@@ -75,11 +75,11 @@ std::string feed_identity(const FeedNetwork& network, std::vector<tables::Condit
 }
 
 std::string feed_entry(const std::string& network, const FeedDuty& duty, const FeedConcerns& concerns_of) {
-  const guidance::Concerns concerns =
-      tables::is_duty_about_certificate(duty.record, duty.about) ? concerns_of(duty.about) : guidance::Concerns();
-  const std::string stop = concerns.level() == guidance::ConcernLevel::kStop ? "STOP: " : "";
+  const facts::Concerns concerns =
+      tables::is_duty_about_certificate(duty.record, duty.about) ? concerns_of(duty.about) : facts::Concerns();
+  const std::string stop = concerns.level() == facts::ConcernLevel::kStop ? "STOP: " : "";
   std::string summary;
-  for (const std::string& line : guidance::concern_lines(concerns)) absl::StrAppend(&summary, line, " ");
+  for (const std::string& line : facts::concern_lines(concerns)) absl::StrAppend(&summary, line, " ");
   const std::string due = duty.due.empty() ? "" : ", due " + duty.due;
   const std::string partner = duty.partner.empty() ? "" : absl::StrCat(" Other party: ", duty.partner, ".");
   return absl::StrCat("<entry>", atom_id(absl::StrCat(network, duty.participant, duty.duty, duty.about)),

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "node/guidance/concerns/concern.h"
+#include "node/facts/concerns/concern.h"
 #include "node/tables/query.h"
 #include "proto/base/types.h"
 #include "proto/crypto/digest.h"
@@ -34,7 +34,7 @@ struct FeedDuty {
 };
 
 /// Returns the concerns of the certificate with this id, as the feed's reader may see them.
-using FeedConcerns = std::function<guidance::Concerns(const std::string& id)>;
+using FeedConcerns = std::function<facts::Concerns(const std::string& id)>;
 
 struct FeedNetwork {
   std::string name;

@@ -8,12 +8,12 @@
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/http_values.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/state_view.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/corrections/offers.h"
 #include "node/guidance/corrections/review.h"
 #include "node/guidance/next_block.h"
-#include "node/guidance/rules_view.h"
-#include "node/guidance/state_view.h"
 #include "node/ledger/state_key.h"
 #include "node/tables/query.h"
 #include "proto/base/encoding.h"
@@ -80,7 +80,7 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
 
   const auto status = backend.status();
   if (!status) return error_response(status.error());
-  const bool has_corrections = guidance::is_in_force(*snapshot, RulesFeature::kCorrections);
+  const bool has_corrections = facts::is_in_force(*snapshot, RulesFeature::kCorrections);
   json::array next;
   v1::CertificateRecord certificate;
   if (record.starts_with(ledger::key_of<v1::CertificateRecord>()) && certificate.ParseFromString(*value)) {
@@ -105,7 +105,7 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
                                      {"decided", action.is_decided}});
   json::object response{{"record", record}, {"next", std::move(next)}, {"actions", std::move(actions)}};
   if (has_corrections) {
-    const guidance::StateView visible([&](std::string_view name) {
+    const facts::StateView visible([&](std::string_view name) {
       return access::redacted_record(*reader, name, snapshot->get(name), &*snapshot).value_or(std::nullopt);
     });
     const auto may_open = [&](const auto&) { return access::may_open_values(*reader); };

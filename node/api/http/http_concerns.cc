@@ -12,8 +12,8 @@
 
 #include "node/api/http/company_names.h"
 #include "node/api/http/http_office.h"
-#include "node/guidance/concerns/related_records.h"
-#include "node/guidance/verdicts/certificate_ids.h"
+#include "node/facts/concerns/related_records.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -66,38 +66,38 @@ std::string key_of_assessed(const StateReader& state, const std::string& id) {
 
 /// Also accepts a printed number, or other leading zeros. If `id` names no single record, the result never reads as a
 /// clearance.
-guidance::Concerns assess_requested(guidance::Assessor& assessor, const StateReader& state,
-                                    const guidance::Audience& audience, const std::string& id) {
+facts::Concerns assess_requested(facts::Assessor& assessor, const StateReader& state, const facts::Audience& audience,
+                                 const std::string& id) {
   if (state.get(key_of_assessed(state, id)))
-    return is_key_of_mine_record(id) ? guidance::assess_in_chain(assessor, state, id) : assessor.of_id(id);
-  const std::vector<std::string> meant = guidance::resolve_number(state, id, "");
+    return is_key_of_mine_record(id) ? facts::assess_in_chain(assessor, state, id) : assessor.of_id(id);
+  const std::vector<std::string> meant = facts::resolve_number(state, id, "");
   const std::string key = ledger::key_of<v1::CertificateRecord>(meant.front());
   const bool has_record = state.get(key).has_value();
   if (has_record && meant.size() == 1 && (!audience.may_read || audience.may_read(key)))
     return assessor.of_id(meant.front());
-  guidance::Concerns concerns = assessor.of_id(id);
+  facts::Concerns concerns = assessor.of_id(id);
   // The reports of a forged number are all that there is to know about it.
-  if (!has_record && concerns.level() > guidance::ConcernLevel::kNote) return concerns;
-  using enum guidance::Facts;
+  if (!has_record && concerns.level() > facts::ConcernLevel::kNote) return concerns;
+  using enum facts::Facts;
   concerns.missing.insert({kIncidents, kRestrictions, kTraderReports, kSources, kCorrections});
   return concerns;
 }
 
 }  // namespace
 
-guidance::Audience audience_of(const HttpBackend& backend, const StateReader& state, const access::Reader& reader) {
-  guidance::Audience audience;
+facts::Audience audience_of(const HttpBackend& backend, const StateReader& state, const access::Reader& reader) {
+  facts::Audience audience;
   if (reader.scope != access::AccessScope::kEverything)
     audience.may_read = [&](const std::string& key) {
       return access::redacted_record(reader, key, state.get(key), &state).has_value();
     };
   if (!backend.office || !office_user(backend, reader).is_officer()) return audience;
   const auto remarks = std::make_shared<std::optional<Result<std::vector<office::Remark>>>>();
-  audience.messages =
-      [&backend, remarks](const v1::CertificateRecord& certificate) -> Result<std::vector<guidance::TraderMessage>> {
+  audience.messages = [&backend,
+                       remarks](const v1::CertificateRecord& certificate) -> Result<std::vector<facts::TraderMessage>> {
     if (!*remarks) *remarks = load_open_discrepancies(backend);
     TRY(**remarks);
-    std::vector<guidance::TraderMessage> messages;
+    std::vector<facts::TraderMessage> messages;
     for (const office::Remark& remark : ***remarks)
       if (remark.number == certificate.number()) messages.push_back({remark.trader, remark.text, remark.at});
     return messages;
@@ -120,12 +120,12 @@ ApiResponse handle_concerns(const HttpBackend& backend, const ApiRequest& reques
   if (!reader) return error_response(reader.error());
 
   const TimeMs now = ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms);
-  const guidance::Audience audience = audience_of(backend, *snapshot, *reader);
-  guidance::Assessor assessor(*snapshot, now, audience);
+  const facts::Audience audience = audience_of(backend, *snapshot, *reader);
+  facts::Assessor assessor(*snapshot, now, audience);
   boost::json::array records;
   for (const std::string& id : *ids) {
     boost::json::object record{{"number", id}};
-    guidance::add_to_json(assess_requested(assessor, *snapshot, audience, id), record);
+    facts::add_to_json(assess_requested(assessor, *snapshot, audience, id), record);
     records.emplace_back(std::move(record));
   }
   ApiResponse response = json_response(

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "node/api/http/http_handler.h"
-#include "node/guidance/concerns/assessor.h"
+#include "node/facts/concerns/assessor.h"
 
 namespace kimberlite::api {
 
@@ -16,7 +16,7 @@ inline constexpr std::size_t kAssessedRecordsMax = 200;
 
 /// Returns what `reader` may learn from an assessment. The result refers to all three arguments, and is not
 /// thread-safe.
-guidance::Audience audience_of(const HttpBackend& backend, const StateReader& state, const access::Reader& reader);
+facts::Audience audience_of(const HttpBackend& backend, const StateReader& state, const access::Reader& reader);
 
 /// Fails with NOT_A_PARTICIPANT unless the caller may read every record, and with BAD_REQUEST for invalid parameters.
 ApiResponse handle_concerns(const HttpBackend& backend, const ApiRequest& request);

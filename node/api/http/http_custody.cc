@@ -9,7 +9,7 @@
 #include "node/api/ledger_messages.h"
 #include "node/custody/evidence.h"
 #include "node/custody/evidence_format.h"
-#include "node/guidance/concerns/related_records.h"
+#include "node/facts/concerns/related_records.h"
 #include "node/ledger/state_key.h"
 #include "node/tables/custody/custody_tables.h"
 #include "node/tables/custody/table_records.h"
@@ -46,7 +46,7 @@ Result<ApiResponse> evidence_response(const HttpBackend& backend, const std::str
   if (with_related) {
     std::vector<std::string> keys{evidence.certificate().key()};
     for (const v1::ProvenRecord& record : evidence.records()) keys.push_back(record.key());
-    add_related(*at, guidance::related_to_chain(*at, at->tip().block_time_ms, keys), *evidence.mutable_certificate());
+    add_related(*at, facts::related_to_chain(*at, at->tip().block_time_ms, keys), *evidence.mutable_certificate());
   }
   evidence.set_format(std::string(custody::required_format(evidence)));
   ApiResponse response{200, "application/octet-stream", kCacheRevalidate, false, serialize_canonical(evidence)};

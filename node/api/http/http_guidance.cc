@@ -12,12 +12,12 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/http_concerns.h"
-#include "node/guidance/rules_view.h"
-#include "node/guidance/verdicts/certificate_ids.h"
-#include "node/guidance/verdicts/import_receipt.h"
-#include "node/guidance/verdicts/printed_certificate.h"
-#include "node/guidance/verdicts/vouching.h"
-#include "node/guidance/verdicts/weight_history.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/verdicts/certificate_ids.h"
+#include "node/facts/verdicts/import_receipt.h"
+#include "node/facts/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/vouching.h"
+#include "node/facts/verdicts/weight_history.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
@@ -60,11 +60,11 @@ Result<CheckRequest> parse_check_request(const tables::Query& query) {
       check.stated_centicarats = *weight;
     } else if (condition.column == "receipt_token") {
       check.receipt_token = from_hex(condition.value).value_or("");
-      if (check.receipt_token.size() != guidance::kReceiptTokenBytes)
+      if (check.receipt_token.size() != facts::kReceiptTokenBytes)
         return fail(Reason::BAD_REQUEST, "receipt_token",
                     "expected the 32 hex digits of the token in a receipt's QR code", "Scan the code again.");
     } else if (condition.column == "revision") {
-      TRY_ASSIGN(check.revision, guidance::parse_revision(condition.value));
+      TRY_ASSIGN(check.revision, facts::parse_revision(condition.value));
     } else if (condition.column == "envelope_id") {
       check.envelope_id = from_hex(condition.value).value_or("");
       if (!Digest::from_bytes(check.envelope_id))
@@ -124,16 +124,16 @@ std::string name_of(Enum value) {
 
 /// Returns "yes" if the exporter vouches for the certificate, "no" if it was never issued, and otherwise "unknown".
 std::string genuineness(const std::optional<v1::CertificateRecord>& certificate, v1::PaperVerdict verdict) {
-  if (certificate) return guidance::certificate_voucher(*certificate) == v1::VOUCHER_EXPORTER ? "yes" : "unknown";
+  if (certificate) return facts::certificate_voucher(*certificate) == v1::VOUCHER_EXPORTER ? "yes" : "unknown";
   return verdict == v1::PAPER_VERDICT_NOT_ISSUED ? "no" : "unknown";
 }
 
 void add_vouchers(Row& row, const std::optional<v1::CertificateRecord>& certificate) {
-  const bool has_receipt = certificate && guidance::receipt_voucher(*certificate) != v1::VOUCHER_UNSPECIFIED;
-  row.add("vouched_by", certificate ? name_of(guidance::certificate_voucher(*certificate)) : "");
-  row.add("receipt_vouched_by", has_receipt ? name_of(guidance::receipt_voucher(*certificate)) : "");
-  std::string sentences = certificate ? guidance::describe_voucher(*certificate) : "";
-  if (has_receipt) sentences += " " + guidance::describe_receipt_voucher(*certificate);
+  const bool has_receipt = certificate && facts::receipt_voucher(*certificate) != v1::VOUCHER_UNSPECIFIED;
+  row.add("vouched_by", certificate ? name_of(facts::certificate_voucher(*certificate)) : "");
+  row.add("receipt_vouched_by", has_receipt ? name_of(facts::receipt_voucher(*certificate)) : "");
+  std::string sentences = certificate ? facts::describe_voucher(*certificate) : "";
+  if (has_receipt) sentences += " " + facts::describe_receipt_voucher(*certificate);
   row.add("vouching", std::move(sentences));
 }
 
@@ -149,20 +149,20 @@ void add_contact(Row& row, const std::string& prefix, const std::optional<v1::Co
 }
 
 /// Adds the status of the import receipt. The importing trader and the weights are added only for the right token.
-void add_receipt(Row& row, const guidance::Revisions& revisions, std::string_view token,
+void add_receipt(Row& row, const facts::Revisions& revisions, std::string_view token,
                  const std::vector<std::int64_t>& earlier_centicarats) {
   const v1::CertificateRecord& certificate = revisions.certificate();
-  const auto printed = guidance::find_printed_receipt(revisions, token, earlier_centicarats);
+  const auto printed = facts::find_printed_receipt(revisions, token, earlier_centicarats);
   const bool is_reassigned = printed && printed->is_reassigned;
   const bool is_outdated = printed && printed->is_outdated;
-  std::string status(is_reassigned ? "withdrawn" : guidance::receipt_status(certificate));
+  std::string status(is_reassigned ? "withdrawn" : facts::receipt_status(certificate));
   // The token may be older than the corrections that were read.
   if (!token.empty() && !printed && !revisions.is_complete()) status.clear();
   row.add("receipt", std::move(status));
-  row.add("receipt_date", is_reassigned ? "" : guidance::receipt_date(certificate));
+  row.add("receipt_date", is_reassigned ? "" : facts::receipt_date(certificate));
   row.add("receipt_unchecked", certificate.unchecked() ? "yes" : "");
-  row.add("receipt_revised", is_outdated || guidance::is_receipt_revised(certificate) ? "yes" : "");
-  row.add("receipt_dispute", std::string(guidance::dispute_status(certificate)));
+  row.add("receipt_revised", is_outdated || facts::is_receipt_revised(certificate) ? "yes" : "");
+  row.add("receipt_dispute", std::string(facts::dispute_status(certificate)));
   if (!printed) return;
   row.add("importer", printed->certificate.importer());
   row.add("importer_trader", printed->certificate.importer_trader());
@@ -172,9 +172,9 @@ void add_receipt(Row& row, const guidance::Revisions& revisions, std::string_vie
 }
 
 /// A reader that may not read the certificate learns which details changed only by showing one of its QR codes.
-guidance::PrintedChanges changes_for(const access::Reader& reader, const StateReader& state,
-                                     const guidance::Revisions& revisions, const CheckRequest& check) {
-  using enum guidance::ChangeDetail;
+facts::PrintedChanges changes_for(const access::Reader& reader, const StateReader& state,
+                                  const facts::Revisions& revisions, const CheckRequest& check) {
+  using enum facts::ChangeDetail;
   if (revisions.corrections().empty()) return {};
   const std::uint32_t revision = check.revision.value_or(1);
   if (const std::string key = ledger::key_of<v1::CertificateRecord>(revisions.certificate().number());
@@ -189,7 +189,7 @@ guidance::PrintedChanges changes_for(const access::Reader& reader, const StateRe
   const auto code = revisions.compare(revision, check.envelope_id);
   const bool is_genuine =
       code == v1::PAPER_VERDICT_VALID || (code == v1::PAPER_VERDICT_CORRECTED && revisions.is_complete());
-  return is_genuine ? revisions.changes_since(revision, kNames) : guidance::PrintedChanges{};
+  return is_genuine ? revisions.changes_since(revision, kNames) : facts::PrintedChanges{};
 }
 
 }  // namespace
@@ -200,25 +200,25 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
   const auto snapshot = backend.snapshot();
   const TimeMs block_time = snapshot->tip().block_time_ms;
   const bool up_to_date = backend.readiness().ready;
-  const auto found = guidance::find_checked_certificate(*snapshot, check.number, check.stated_centicarats);
+  const auto found = facts::find_checked_certificate(*snapshot, check.number, check.stated_centicarats);
   const v1::CertificateRecord& certificate = found ? *found : v1::CertificateRecord::default_instance();
   Result<std::vector<std::int64_t>> earlier;
   if (!check.receipt_token.empty() ||
       (check.stated_centicarats && *check.stated_centicarats != certificate.weight_centicarats()))
-    earlier = guidance::weight_history(certificate, [&](const Digest& id) { return logged_envelope(*snapshot, id); });
+    earlier = facts::weight_history(certificate, [&](const Digest& id) { return logged_envelope(*snapshot, id); });
   TRY(earlier);
-  const guidance::CertificateAssessment assessment =
-      guidance::assess_printed_certificate(*snapshot, block_time,
-                                           {.number = check.number,
-                                            .stated_centicarats = check.stated_centicarats,
-                                            .is_state_current = up_to_date,
-                                            .earlier_centicarats = *earlier,
-                                            .audience = audience_of(backend, *snapshot, reader),
-                                            .revision = check.revision,
-                                            .envelope_id = check.envelope_id});
-  const v1::VerdictOption& words = guidance::verdict_texts(assessment.headline());
+  const facts::CertificateAssessment assessment =
+      facts::assess_printed_certificate(*snapshot, block_time,
+                                        {.number = check.number,
+                                         .stated_centicarats = check.stated_centicarats,
+                                         .is_state_current = up_to_date,
+                                         .earlier_centicarats = *earlier,
+                                         .audience = audience_of(backend, *snapshot, reader),
+                                         .revision = check.revision,
+                                         .envelope_id = check.envelope_id});
+  const v1::VerdictOption& words = facts::verdict_texts(assessment.headline());
 
-  const guidance::Revisions revisions(*snapshot, certificate);
+  const facts::Revisions revisions(*snapshot, certificate);
   const v1::HistoryLine* amendment = revisions.latest_amendment();
   const TimeMs now = ledger::ledger_time(*snapshot, block_time);
   Row row;
@@ -233,8 +233,8 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
   row.add("verdict", name_of(assessment.verdict));
   row.add("colour", absl::AsciiStrToLower(v1::VerdictOption::Colour_Name(words.colour())));
   row.add("title", words.title());
-  row.add("text", guidance::fill_placeholders(assessment.text, assessment));
-  row.add("order", guidance::fill_placeholders(words.order(), assessment));
+  row.add("text", facts::fill_placeholders(assessment.text, assessment));
+  row.add("order", facts::fill_placeholders(words.order(), assessment));
   row.add("participant", assessment.party);
   row.add("office", assessment.signer);
   row.add("day", assessment.at.value == 0 ? "" : format_date(day_of(assessment.at)));
@@ -245,19 +245,19 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
   row.add("order_words", words.order());
   row.add("id", certificate.number());
   row.add("ids",
-          found ? absl::StrJoin(guidance::resolve_number(*snapshot, printed_number_of(check.number), ""), ", ") : "");
+          found ? absl::StrJoin(facts::resolve_number(*snapshot, printed_number_of(check.number), ""), ", ") : "");
   add_vouchers(row, found);
   row.add("recorded_by", assessment.recorded_by);
   add_receipt(row, revisions, check.receipt_token, *earlier);
   add_contact(row, "issuer_", assessment.issuer_contact);
   add_contact(row, "call_", assessment.contact_to_call);
   row.add("headline", name_of(assessment.headline()));
-  row.add("concerns", absl::StrJoin(guidance::concern_lines(assessment.concerns), " | "));
+  row.add("concerns", absl::StrJoin(facts::concern_lines(assessment.concerns), " | "));
   const bool has_revision =
-      assessment.revision != 0 && guidance::RulesView(*snapshot, now).context().has(RulesFeature::kCorrections);
+      assessment.revision != 0 && facts::RulesView(*snapshot, now).context().has(RulesFeature::kCorrections);
   row.add("revision", has_revision ? std::to_string(assessment.revision) : "");
   row.add("copy", assessment.of_revision ? name_of(*assessment.of_revision) : "");
-  if (std::string later = guidance::supplement_date(certificate); !later.empty())
+  if (std::string later = facts::supplement_date(certificate); !later.empty())
     row.add("supplement_date", std::move(later));
   return CheckResult{std::move(row).take(), assessment.concerns, changes_for(reader, *snapshot, revisions, check)};
 }

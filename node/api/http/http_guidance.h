@@ -5,17 +5,17 @@
 #include <string_view>
 
 #include "node/api/http/http_handler.h"
-#include "node/guidance/concerns/concern.h"
-#include "node/guidance/verdicts/revisions.h"
+#include "node/facts/concerns/concern.h"
+#include "node/facts/verdicts/revisions.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
 
 namespace kimberlite::api {
 
 struct CheckResult {
-  tables::QueryResult table;         ///< One row, with the verdict.
-  guidance::Concerns concerns;       ///< Those that the reader may see.
-  guidance::PrintedChanges changes;  ///< Those since the stated revision, or else the first, that the reader may know.
+  tables::QueryResult table;      ///< One row, with the verdict.
+  facts::Concerns concerns;       ///< Those that the reader may see.
+  facts::PrintedChanges changes;  ///< Those since the stated revision, or else the first, that the reader may know.
 };
 
 /// Returns a result that states whether goods may travel on a certificate. Reads the ledger state instead of

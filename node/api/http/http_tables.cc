@@ -20,7 +20,7 @@
 #include "node/api/http/http_concerns.h"
 #include "node/api/http/http_guidance.h"
 #include "node/api/http/http_office.h"
-#include "node/guidance/corrections/changes.h"
+#include "node/facts/corrected_fields.h"
 #include "node/guidance/encryption.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
@@ -163,8 +163,8 @@ Result<ApiResponse> feed_of(const HttpBackend& backend, tables::Database& databa
   TRY_ASSIGN(const TimeMs began, ledger_start(database));
   TRY_ASSIGN(auto duties, dated_duties(database, result, began));
   const auto snapshot = backend.snapshot();
-  const guidance::Audience audience = audience_of(backend, *snapshot, reader);
-  guidance::Assessor assessor(*snapshot, ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms), audience);
+  const facts::Audience audience = audience_of(backend, *snapshot, reader);
+  facts::Assessor assessor(*snapshot, ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms), audience);
   FeedPage feed = atom_feed({network_name(backend), backend.chain_id, began}, query, std::move(duties),
                             [&](const std::string& id) { return assessor.of_id(id); });
   result.next = std::move(feed.next);
@@ -203,9 +203,9 @@ ApiResponse handle_check(const HttpBackend& backend, const access::Reader& reade
   if (reader.key) response.cache_control = kCacheNoStore;
   if (query.format != Format::kJson) return response;
   boost::json::value body = boost::json::parse(response.body);
-  guidance::add_to_json(checked->concerns, body.get_object());
-  body.get_object()["changes"] = guidance::changes_to_json(checked->changes.amended);
-  body.get_object()["later_changes"] = guidance::changes_to_json(checked->changes.later);
+  facts::add_to_json(checked->concerns, body.get_object());
+  body.get_object()["changes"] = facts::changes_to_json(checked->changes.amended);
+  body.get_object()["later_changes"] = facts::changes_to_json(checked->changes.later);
   response.body = boost::json::serialize(body);
   return response;
 }

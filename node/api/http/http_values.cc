@@ -8,9 +8,9 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/encryption.h"
 #include "node/guidance/opening.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
 
@@ -27,7 +27,7 @@ std::vector<v1::CertificateRecord> certificates_to_open(const HttpBackend& backe
   // Stop before any read, so that the response time does not show whether the certificate exists.
   if (typed.empty() || (!access::may_open_values(reader) && !reader.is_local_trader)) return certificates;
   const ledger::Transaction records(state);
-  for (const std::string& id : guidance::resolve_number(state, typed, backend.participant)) {
+  for (const std::string& id : facts::resolve_number(state, typed, backend.participant)) {
     auto certificate = records.find<v1::CertificateRecord>(id);
     if (certificate && access::may_open_values(reader, *certificate)) certificates.push_back(*std::move(certificate));
   }
@@ -72,7 +72,7 @@ ApiResponse handle_opening(const HttpBackend& backend, const ApiRequest& request
   if (found.size() > 1) {
     std::vector<std::string> ids;
     for (const v1::CertificateRecord& certificate : found) ids.push_back(certificate.number());
-    return error_response({Reason::BAD_REQUEST, "number", guidance::ambiguous_number_message(number, ids)});
+    return error_response({Reason::BAD_REQUEST, "number", facts::ambiguous_number_message(number, ids)});
   }
   if (!opens_corrections) return respond(found.front(), {});
   return respond(found.front(), guidance::corrections_to_open(*snapshot, found.front()));

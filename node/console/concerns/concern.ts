@@ -1,4 +1,4 @@
-// The concerns of a certificate or a lot, and their texts. The node finds them (node/guidance/concerns/), and the
+// The concerns of a certificate or a lot, and their texts. The node finds them (node/facts/concerns/), and the
 // console only displays them. This module, panel.ts and chips.ts make no requests.
 import {amount, count, day, optionalText, translate} from '../words/words';
 

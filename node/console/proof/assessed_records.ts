@@ -3,7 +3,7 @@
 import {Message, readRecordValue, Shape} from './reader';
 import {certificateFields, correctionFields, integer, licenceFields, lotFields, noteFields, states, stepKinds} from './record_shapes';
 
-/// A concern as the node reports it (node/guidance/concerns/concern.h), without its English texts.
+/// A concern as the node reports it (node/facts/concerns/concern.h), without its English texts.
 export interface ProvenConcern {
   code: string;
   level: 'stop'|'check'|'note';

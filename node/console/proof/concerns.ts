@@ -1,5 +1,5 @@
 // Finds the concerns of a chain's certificates, lots and licences in the proven records of a file. It shares no code
-// with node/guidance/concerns/, and a test compares the results of both for every kind of concern.
+// with node/facts/concerns/, and a test compares the results of both for every kind of concern.
 import {AssessedRecords, concern, concernOfEvent, isCertificateId, isChecked, isConfirmed, isInUse, isUnderWay, isUnshipped, originsOf, ProvenConcern, unavailable} from './assessed_records';
 import {Corrections, correctionsVersion} from './corrections';
 import {amountOf} from './decode';

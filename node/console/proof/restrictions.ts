@@ -1,5 +1,5 @@
 // Finds the concerns that measures, import bans and closed areas cause, in the proven records of a file. Every function
-// may throw `unavailable`. It reads the same records in the same order as node/guidance/concerns/, because a file has
+// may throw `unavailable`. It reads the same records in the same order as node/facts/concerns/, because a file has
 // no others.
 import {AssessedRecords, concern, isChecked, isConfirmed, isUnshipped, originNames, Origins, originsOf, ProvenConcern, unavailable} from './assessed_records';
 import {isSameArea, MinedGoods, minesBehind, productionBasis} from './mines';

@@ -28,7 +28,7 @@ export interface ReceiptCode extends ScannedCode {
   token?: string;  ///< in hex
 }
 
-/// Returns the certificate's token in hex, as node/guidance/verdicts/import_receipt.h defines it. Returns undefined if
+/// Returns the certificate's token in hex, as node/facts/verdicts/import_receipt.h defines it. Returns undefined if
 /// the user may not read the certificate, or if it has no receipt event.
 export async function receiptToken(ledger: Ledger, number: string): Promise<string|undefined> {
   const history = await unlessRefused(ledger.query('certificates_history', {key: number, order: 'entry'}), []);

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "kimberlite/v1/options.pb.h"
+#include "node/facts/source_origins.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/empty_field.h"
-#include "node/guidance/source_origins.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/controls/notes.h"
@@ -105,11 +105,12 @@ void follow_sources(const StateReader& state, std::string_view party, const v1::
                     const GivenFields& given, v1::CorrectCertificate& event) {
   v1::CertificateIssue issue;
   *issue.mutable_sources() = certificate.sources();
-  const auto earlier = origins_of_sources(state, issue);
+  const auto earlier = facts::origins_of_sources(state, issue);
   *issue.mutable_sources() = event.sources();
-  if (given.contains("sources")) issue = resolve_numbers_in(state, make_event(issue), party).event.certificate_issue();
+  if (given.contains("sources"))
+    issue = facts::resolve_numbers_in(state, make_event(issue), party).event.certificate_issue();
   *event.mutable_sources() = issue.sources();
-  auto origins = origins_of_sources(state, issue);
+  auto origins = facts::origins_of_sources(state, issue);
   if (given.contains("origins") || !earlier || !origins) return;
   // A mixed re-export of an early rules version could state no origins, so it has none to keep.
   const bool has_stated_origins = certificate.unknown_origin() || !ledger::origins_of(certificate).known.empty();

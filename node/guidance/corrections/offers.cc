@@ -7,13 +7,13 @@
 #include <utility>
 
 #include "kimberlite/v1/stock.pb.h"
+#include "node/facts/corrected_fields.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/source_origins.h"
+#include "node/facts/state_view.h"
 #include "node/guidance/actions.h"
 #include "node/guidance/completion.h"
-#include "node/guidance/corrections/changes.h"
 #include "node/guidance/dry_run.h"
-#include "node/guidance/rules_view.h"
-#include "node/guidance/source_origins.h"
-#include "node/guidance/state_view.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/controls/notes.h"
 #include "node/ledger/corrections/certificate_change.h"
@@ -64,7 +64,7 @@ Result<v1::CorrectionRecord> try_correction(const StateReader& state, const ledg
              unsigned_envelope(std::string(Digest::kSize, '\1'), key.party(), *public_key, now, event));
   const auto applied = ledger::apply_envelope(state, block, *envelope);
   if (!applied) return fail(applied.error().reason, json_field_path(applied.error().field), applied.error().message);
-  const StateView after = state_with(state, applied->changes);
+  const facts::StateView after = facts::state_with(state, applied->changes);
   return CorrectionReader{after, after, now}.result_of(event, envelope->id().view()).value_or(v1::CorrectionRecord());
 }
 
@@ -124,7 +124,7 @@ class OfferFinder {
                                                      const StateChanges& assumed = {}) const {
     const Proposer proposer = proposer_of(rules_, event, record_).value();
     const auto office = std::ranges::find_if(offices_, [&](const auto& key) { return proposer.has_role(key); });
-    return try_correction(state_with(reader_.state, assumed), block_,
+    return try_correction(facts::state_with(reader_.state, assumed), block_,
                           office == offices_.end() ? offices_.front() : *office, event_with(event, fields));
   }
 
@@ -210,7 +210,7 @@ class OfferFinder {
   void propose_origins(const v1::CertificateRecord& certificate, json::object& values) const {
     v1::CertificateIssue issue;
     *issue.mutable_sources() = certificate.sources();
-    auto origins = origins_of_sources(reader_.state, issue);
+    auto origins = facts::origins_of_sources(reader_.state, issue);
     if (!origins || origins->without(ledger::origins_of(certificate)).empty()) return;
     const auto followed = attempt(kDetailsEvent, values);
     origins->add(ledger::origins_of(followed ? followed->after().certificate() : certificate));
@@ -268,7 +268,7 @@ class OfferFinder {
   const ledger::BlockInfo& block_;
   const std::string& record_;
   const std::vector<v1::KeyRecord> offices_;
-  RulesView view_{reader_.state, reader_.ledger_time};
+  facts::RulesView view_{reader_.state, reader_.ledger_time};
   const ledger::Context& rules_ = view_.context();
   CorrectionOffers found_;
 };
@@ -287,15 +287,15 @@ json::object offer_to_json(const CorrectionOffer& offer) {
                      {"needs", std::move(needs)}};
   if (offer.step) entry["step"] = undoable_step_to_json(*offer.step);
   const v1::CorrectedRecord& after = offer.forecast.after();
-  std::vector<FieldChange> changes = changes_between(offer.forecast.before(), after);
+  std::vector<facts::FieldChange> changes = facts::changes_between(offer.forecast.before(), after);
   if (!offer.fields.empty()) {
     // The origins follow corrected sources without any input. The other changes only served the dry run.
-    std::erase_if(changes, [](const FieldChange& change) { return change.field != "origins"; });
-    if (!changes.empty()) entry["changes"] = changes_to_json(changes);
+    std::erase_if(changes, [](const facts::FieldChange& change) { return change.field != "origins"; });
+    if (!changes.empty()) entry["changes"] = facts::changes_to_json(changes);
     return entry;
   }
-  std::erase_if(changes, [](const FieldChange& change) { return change.is_price(); });
-  entry["changes"] = changes_to_json(changes);
+  std::erase_if(changes, [](const facts::FieldChange& change) { return change.is_price(); });
+  entry["changes"] = facts::changes_to_json(changes);
   if (after.has_certificate()) entry["state"] = text_at(message_to_json(after.certificate()), "state");
   return entry;
 }

@@ -8,10 +8,10 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/stock.pb.h"
-#include "node/guidance/concerns/assessor.h"
-#include "node/guidance/corrections/changes.h"
+#include "node/facts/concerns/assessor.h"
+#include "node/facts/corrected_fields.h"
+#include "node/facts/rules_view.h"
 #include "node/guidance/corrections/defaults.h"
-#include "node/guidance/rules_view.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/steps.h"
 #include "node/ledger/corrections/proposals.h"
@@ -160,10 +160,10 @@ std::optional<v1::CorrectionRecord> CorrectionReader::find(const std::string& id
   auto correction = ledger::Transaction(shown).find<v1::CorrectionRecord>(id);
   if (!correction || correction->state() != v1::CORRECTION_STATE_PENDING) return correction;
   try {
-    RulesView rules(state, ledger_time);
+    facts::RulesView rules(state, ledger_time);
     correction->set_state(ledger::correction_state(rules.context(), *correction));
     ledger::update_missing_parties(rules.context(), *correction);
-  } catch (const RecordUnavailable&) {
+  } catch (const facts::RecordUnavailable&) {
     // A trader's client may not read the proposer's key, which the rules ask for only while the time is not over.
     return correction;
   }
@@ -186,7 +186,7 @@ std::optional<CorrectionHistory> CorrectionReader::history_of(std::string_view k
   const auto index = proposal_index(state, key);
   if (!index) return std::nullopt;
   CorrectionHistory history;
-  history.applied = applied_corrections(shown, index->last_applied);
+  history.applied = facts::applied_corrections(shown, index->last_applied);
   for (const v1::PendingCorrection& entry : index->queue.pending())
     if (auto correction = find(entry.id()); correction && correction->state() == v1::CORRECTION_STATE_PENDING)
       history.pending.push_back(*std::move(correction));
@@ -239,7 +239,7 @@ json::object review_to_json(const v1::CorrectionRecord& correction) {
   if (correction.envelope_id().find_first_not_of('\0') == std::string::npos) review.stable_erase("envelope_id");
   for (const char* list : {"signatures", "missing", "undone"}) review.emplace(list, json::array());
   review["record"] = corrected_record_key(correction);
-  review["changes"] = changes_to_json(changes_between(correction.before(), correction.after()));
+  review["changes"] = facts::changes_to_json(facts::changes_between(correction.before(), correction.after()));
   const v1::CertificateRecord& before = correction.before().certificate();
   const v1::CertificateRecord& after = correction.after().certificate();
   if (correction.before().has_certificate()) review["revision_before"] = ledger::revision_of(before);

@@ -3,8 +3,9 @@
 #include <absl/strings/str_cat.h>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/phase.h"
+#include "node/facts/rules_view.h"
 #include "node/guidance/rows/paper_history.h"
-#include "node/guidance/rules_view.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -26,37 +27,29 @@ std::optional<EventWarning> cancelled_row_warning(const StateReader& state, cons
                 " recorded goods that arrived with it. Check the number. If it is right, run `kimberlite cert contest ",
                 record.number(), " --cause REASON`.")};
   if (!certificate || certificate->exporter() != signer.party) return std::nullopt;
-  switch (certificate->state()) {
-    case v1::CERTIFICATE_STATE_PENDING_COAPPROVAL:
-    case v1::CERTIFICATE_STATE_ISSUED:
-      if (certificate->expiry_day() < day_of(signer.ledger_time)) return std::nullopt;
-      return EventWarning{
-          "cancelled_valid",
-          {{"number", number}},
-          absl::StrCat(number,
-                       " is cancelled in your file, but still valid on the ledger. Void it with `kimberlite void ",
-                       number, " --cause REASON`.")};
-    case v1::CERTIFICATE_STATE_SHIPPED:
-    case v1::CERTIFICATE_STATE_ARRIVED:
-    case v1::CERTIFICATE_STATE_HELD:
-    case v1::CERTIFICATE_STATE_CONFIRMED:
-    case v1::CERTIFICATE_STATE_CONFIRMED_SHORT:
-      if (is_in_force(state, RulesFeature::kCorrections))
-        return EventWarning{
-            "cancelled_shipped",
-            {{"number", number}},
-            absl::StrCat(number,
-                         " is cancelled in your file, but the ledger shows that its goods were shipped. Check the "
-                         "number. If they never left, run `kimberlite correct cancel ",
-                         number, " --cause REASON`.")};
-      return EventWarning{"cancelled_shipped",
-                          {{"number", number}},
-                          absl::StrCat(number,
-                                       " is cancelled in your file, but the ledger shows that its goods were shipped. "
-                                       "Check the number. If it is right, contact the importer.")};
-    default:
-      return std::nullopt;
+  if (facts::is_in_phase(*certificate, {facts::kUnshipped})) {
+    if (certificate->expiry_day() < day_of(signer.ledger_time)) return std::nullopt;
+    return EventWarning{
+        "cancelled_valid",
+        {{"number", number}},
+        absl::StrCat(number,
+                     " is cancelled in your file, but still valid on the ledger. Void it with `kimberlite void ",
+                     number, " --cause REASON`.")};
   }
+  if (!facts::is_in_phase(*certificate, {facts::kUnderWay, facts::kReceived})) return std::nullopt;
+  if (facts::is_in_force(state, RulesFeature::kCorrections))
+    return EventWarning{
+        "cancelled_shipped",
+        {{"number", number}},
+        absl::StrCat(number,
+                     " is cancelled in your file, but the ledger shows that its goods were shipped. Check the "
+                     "number. If they never left, run `kimberlite correct cancel ",
+                     number, " --cause REASON`.")};
+  return EventWarning{"cancelled_shipped",
+                      {{"number", number}},
+                      absl::StrCat(number,
+                                   " is cancelled in your file, but the ledger shows that its goods were shipped. "
+                                   "Check the number. If it is right, contact the importer.")};
 }
 
 }  // namespace kimberlite::guidance

@@ -10,12 +10,12 @@
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/rows/recorded_lines.h"
 #include "node/guidance/rows/references.h"
 #include "node/guidance/rows/stored_corrections.h"
-#include "node/guidance/rules_view.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/corrections/signatures.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -156,16 +156,16 @@ bool is_entered_again(const StateReader& state, const v1::CorrectionRecord& corr
 }  // namespace
 
 bool concerns_corrections(const StateReader& state, const std::string& party, const v1::Event& event) {
-  if (!is_in_force(state, RulesFeature::kCorrections) || !open_event(event)) return false;
+  if (!facts::is_in_force(state, RulesFeature::kCorrections) || !open_event(event)) return false;
   return answers_proposal(event) || is_proposing_line(event) || changes_recording(event) ||
-         correction_series_of(state, resolve_numbers_in(state, event, party).event).count > 0;
+         correction_series_of(state, facts::resolve_numbers_in(state, event, party).event).count > 0;
 }
 
 std::optional<RowPlan> unfinished_correction(const StateReader& state, TimeMs ledger_time, const std::string& id) {
   const auto correction = id.empty() ? std::nullopt : ledger::Transaction(state).find<v1::CorrectionRecord>(id);
   if (!correction || correction->state() == v1::CORRECTION_STATE_APPLIED) return std::nullopt;
-  const bool is_pending =
-      ledger::correction_state(RulesView(state, ledger_time).context(), *correction) == v1::CORRECTION_STATE_PENDING;
+  const bool is_pending = ledger::correction_state(facts::RulesView(state, ledger_time).context(), *correction) ==
+                          v1::CORRECTION_STATE_PENDING;
   Explanation message =
       is_pending
           ? Explanation(
@@ -191,7 +191,7 @@ LineMatch CorrectedLines::match(const StateReader& state, const std::string& par
   if (answers_proposal(event)) return match_answer(state, party, event);
   const bool is_recording = event.other().Is<v1::CertificateRecordPrinted>();
   if (is_recording && !is_proposing_line(event)) return match_recording(state, party, event);
-  const v1::Event resolved = resolve_numbers_in(state, event, party).event;
+  const v1::Event resolved = facts::resolve_numbers_in(state, event, party).event;
   auto corrections = read_correction_series(state, correction_series_of(state, resolved));
   if (!corrections) return reject_as_uncompared(subject_of_line(resolved));
   if (!is_proposing_line(event)) return match_entry(state, *corrections, party, resolved);
@@ -216,7 +216,7 @@ LineMatch CorrectedLines::match(const StateReader& state, const std::string& par
 std::string CorrectedLines::claim_accepted(const StateReader& state, const std::string& party, const v1::Event& event) {
   if (event.other().Is<v1::CorrectSign>()) return subject_of_line(event);
   if (!is_proposing_line(event)) return {};
-  const CorrectionSeries series = correction_series_of(state, resolve_numbers_in(state, event, party).event);
+  const CorrectionSeries series = correction_series_of(state, facts::resolve_numbers_in(state, event, party).event);
   for (std::uint32_t back = 0; back < std::min(series.count, kComparedCorrectionsMax); ++back) {
     std::string id = absl::StrCat(series.prefix, series.count - back);
     const auto correction = ledger::Transaction(state).find<v1::CorrectionRecord>(id);

@@ -9,10 +9,10 @@
 #include <utility>
 
 #include "kimberlite/v1/recording.pb.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/rows/comparison.h"
 #include "node/guidance/rows/recorded_lines.h"
-#include "node/guidance/rules_view.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/guidance/warnings/connection_warnings.h"
 #include "node/ledger/certificate/adoption.h"
 #include "node/ledger/certificate/duplicates.h"
@@ -93,7 +93,7 @@ RowPlan plan_issued_again(const StateReader& state, const v1::CertificateRecord&
   const std::string& number = issued.number();
   const std::string remedy =
       issued.shipped_ms() == 0 ? absl::StrCat("run `kimberlite void ", number, " --cause REASON`")
-      : is_in_force(state, RulesFeature::kCorrections)
+      : facts::is_in_force(state, RulesFeature::kCorrections)
           ? absl::StrCat("run `kimberlite correct cancel ", number, " --cause REASON`")
           : absl::StrCat("ask ", issued.importer(), " to run `kimberlite cert void-record ", id, " --cause REASON`");
   return history_rejection(
@@ -115,10 +115,10 @@ RowPlan plan_disputed_export(const StateReader& state, const ComparedExport& fou
                       absl::StrCat(note_on_corrections(record), "If the row is wrong, correct it."));
   // No correction gives a record another importer.
   if (!found.has_other_importer())
-    message.add_remedy(
-        absl::StrCat("If ", record.importer(), " mistyped the certificate, ask it to run `kimberlite ",
-                     is_in_force(state, RulesFeature::kCorrections) ? "correct certificate " : "cert amend-record ", id,
-                     "`, and import the row again."));
+    message.add_remedy(absl::StrCat(
+        "If ", record.importer(), " mistyped the certificate, ask it to run `kimberlite ",
+        facts::is_in_force(state, RulesFeature::kCorrections) ? "correct certificate " : "cert amend-record ", id,
+        "`, and import the row again."));
   if (record.has_contest())
     message.add_remedy(
         "You already contest the record. If it is of other goods, enter your own certificate with `kimberlite issue`.");
@@ -183,7 +183,7 @@ std::optional<RowPlan> plan_recorded_export(const StateReader& state, const std:
   if (!is_certificate_number(number)) return std::nullopt;
   const std::vector<v1::CertificateRecord> records = recorded_exports(state, party, number);
   if (records.empty()) return std::nullopt;
-  const auto issued = ledger::Transaction(state).find<v1::CertificateRecord>(stored_spelling(state, number));
+  const auto issued = ledger::Transaction(state).find<v1::CertificateRecord>(facts::stored_spelling(state, number));
   if (issued && ledger::is_in_use(*issued)) {
     for (const v1::CertificateRecord& record : records)
       if (record.importer() == issued->importer() && !record.has_contest())
@@ -261,7 +261,7 @@ RowPlan plan_earlier_import(const StateReader& state, const v1::CertificateRecor
                                " in ", plan.comparison.describe()),
                   absl::StrCat(
                       note_on_corrections(certificate),
-                      is_in_force(state, RulesFeature::kCorrections)
+                      facts::is_in_force(state, RulesFeature::kCorrections)
                           ? absl::StrCat("Correct the row. If the ledger is wrong, ask ", certificate.exporter(),
                                          " to run `kimberlite correct receipt ", id, "`.")
                           : absl::StrCat("Correct the row. If the ledger is wrong, state your figures with `kimberlite "

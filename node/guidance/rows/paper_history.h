@@ -11,7 +11,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/concerns/advice.h"
+#include "node/guidance/advice.h"
 #include "node/guidance/rows/row_plan.h"
 #include "proto/base/types.h"
 #include "proto/state/state_reader.h"

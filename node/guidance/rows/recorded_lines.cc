@@ -7,10 +7,10 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/empty_field.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/rows/references.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
 #include "proto/base/formats.h"
@@ -43,7 +43,7 @@ std::string first_difference(Event event, const v1::CertificateRecord& record) {
 
 v1::RecordingsRecord recordings_of_row(const StateReader& state, const std::string& number) {
   v1::RecordingsRecord recordings;
-  for (const std::string& spelling : spellings_of_id(state, number))
+  for (const std::string& spelling : facts::spellings_of_id(state, number))
     recordings.MergeFrom(ledger::recordings_of(ledger::Transaction(state), spelling));
   return recordings;
 }
@@ -78,7 +78,7 @@ bool RecordedLines::claim(const StateReader& state, const std::string& party, co
   if (!content || with_typed_zeros(*content->message, typed) != message_to_json(*content->message)) return false;
   if (v1::CertificateRecordPrinted printed; event.other().UnpackTo(&printed))
     return claim_record(state, party, printed);
-  const std::vector<std::string> ids = resolve_number(state, event_certificate_number(event), party);
+  const std::vector<std::string> ids = facts::resolve_number(state, event_certificate_number(event), party);
   if (ids.size() > 1) return false;
   const std::string& id = ids.front();
   const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(id);

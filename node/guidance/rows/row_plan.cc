@@ -9,14 +9,14 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/concerns/certificate_steps.h"
+#include "node/facts/parameters.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/completion.h"
-#include "node/guidance/concerns/certificate_steps.h"
-#include "node/guidance/parameters.h"
 #include "node/guidance/rows/corrected_lines.h"
 #include "node/guidance/rows/paper_history.h"
 #include "node/guidance/rows/recorded_lines.h"
-#include "node/guidance/rules_view.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
@@ -48,7 +48,7 @@ bool is_paper_export(const StateReader& state, TimeMs ledger_time, const v1::Rec
   if (!exporter || exporter->connected_ms() == 0) return exporter && exporter->unconnected();
   const std::int32_t connected = day_of(TimeMs{exporter->connected_ms()});
   return printed ? printed->issue_day() <= connected
-                 : day_of(ledger_time) <= connected + parameters_in_force(state, ledger_time).validity_days();
+                 : day_of(ledger_time) <= connected + facts::parameters_in_force(state, ledger_time).validity_days();
 }
 
 PrintedEvent printed_event_of(const RowFacts& row) {
@@ -155,7 +155,7 @@ std::string advice_with_corrections(const v1::CertificateRecord& record, const s
 
 /// The message about a record that the row itself makes must also be true in a dry run.
 RowPlan plan_for_held_goods(const v1::CertificateRecord& record, bool is_made_by_row) {
-  const v1::HistoryLine* step = step_into_state(record);
+  const v1::HistoryLine* step = facts::step_into_state(record);
   std::string cause = step != nullptr ? step->cause() : "";
   if (cause.ends_with('.')) cause.pop_back();
   return {RowStep::kHold,
@@ -175,7 +175,7 @@ RowPlan plan_for_record(const StateReader& state, const v1::CertificateRecord& r
   const bool is_own_record = is_recorded && record.importer() == party;
   Comparison comparison;
   if (auto stated = row.has_made_record ? std::nullopt : stated_by_row(row, event, is_own_record)) {
-    if (is_own_record && printed_event_of(row) && is_in_force(state, RulesFeature::kCorrections))
+    if (is_own_record && printed_event_of(row) && facts::is_in_force(state, RulesFeature::kCorrections))
       state_shared_figures(event.receipt_confirm(), record, *stated);
     comparison = compare_stated(*std::move(stated), event, record, is_own_record);
   }
@@ -187,7 +187,7 @@ RowPlan plan_for_record(const StateReader& state, const v1::CertificateRecord& r
     return {.step = RowStep::kSend, .comparison = std::move(comparison)};
   }
   const bool is_corrected = !is_recorded && record.first_weight_centicarats() != 0;
-  const bool has_corrections = is_in_force(state, RulesFeature::kCorrections);
+  const bool has_corrections = facts::is_in_force(state, RulesFeature::kCorrections);
   const std::string_view remedy = has_corrections ? remedy_for_row(record, party, comparison) : "";
   boost::json::object values{{"id", record.number()}};
   if (!remedy.empty()) values["remedy"] = remedy;
@@ -204,7 +204,7 @@ RowPlan plan_for_record(const StateReader& state, const v1::CertificateRecord& r
 /// Returns the certificate that the event acts on. The rules report one that is missing.
 std::optional<v1::CertificateRecord> certificate_of_row(const StateReader& state, const std::string& party,
                                                         const v1::Event& event) {
-  const v1::Event resolved = resolve_numbers_in(state, event, party).event;
+  const v1::Event resolved = facts::resolve_numbers_in(state, event, party).event;
   const auto content = open_event(resolved);
   const std::string key = content ? required_record_key(*content) : "";
   if (!key.starts_with(ledger::key_of<v1::CertificateRecord>())) return std::nullopt;
@@ -212,7 +212,7 @@ std::optional<v1::CertificateRecord> certificate_of_row(const StateReader& state
 }
 
 RowPlan plan_without_sources(const StateReader& state) {
-  const bool can_allocate = is_in_force(state, RulesFeature::kCorrections);
+  const bool can_allocate = facts::is_in_force(state, RulesFeature::kCorrections);
   return {RowStep::kReject,
           {Reason::SOURCES_NOT_EQUAL, "sources", "the re-export names no sources",
            absl::StrCat("List them with their weights, as in AO-0000123 (10.50 ct). ",
@@ -234,14 +234,14 @@ RowPlan plan_usual_row(const StateReader& state, TimeMs ledger_time, const std::
     return row.stated || states_unchecked_detail(event) ? plan_for(certificate_of_row(state, party, event)) : RowPlan();
   const ledger::Transaction records(state);
   const v1::ReceiptConfirm& receipt = event.receipt_confirm();
-  const std::string number = stored_spelling(state, receipt.number());
+  const std::string number = facts::stored_spelling(state, receipt.number());
   const auto named = records.find<v1::CertificateRecord>(number);
   if (is_recorded_id(number)) return plan_for(named);
   const v1::RecordingsRecord recordings = recordings_of_row(state, number);
   if (ledger::own_recording(recordings, party)) {
-    const std::vector<std::string> ids = resolve_number(state, number, party);
+    const std::vector<std::string> ids = facts::resolve_number(state, number, party);
     if (ids.size() > 1)
-      return {RowStep::kReject, {Reason::DUPLICATE_NUMBER, "number", ambiguous_number_message(number, ids)}};
+      return {RowStep::kReject, {Reason::DUPLICATE_NUMBER, "number", facts::ambiguous_number_message(number, ids)}};
     return plan_for(records.find<v1::CertificateRecord>(ids.front()));
   }
   if (named && named->importer() == party) return plan_for(named);
@@ -288,8 +288,8 @@ RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string
   const std::string& number = event.certificate_issue().number();
   const bool is_entered = receives ? certificate && certificate->received_ms() != 0
                                    : is_certificate_number(number) &&
-                                         ledger::Transaction(state).contains(
-                                             ledger::key_of<v1::CertificateRecord>(stored_spelling(state, number)));
+                                         ledger::Transaction(state).contains(ledger::key_of<v1::CertificateRecord>(
+                                             facts::stored_spelling(state, number)));
   if (!is_entered) plan.history = RowPlan::History::kOnlyInFile;
   return plan;
 }

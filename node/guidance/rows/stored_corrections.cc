@@ -10,7 +10,7 @@
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "kimberlite/v1/stock.pb.h"
-#include "node/guidance/concerns/assessor.h"
+#include "node/facts/concerns/assessor.h"
 #include "node/guidance/corrections/defaults.h"
 #include "node/guidance/empty_field.h"
 #include "node/ledger/certificate/steps.h"
@@ -32,7 +32,7 @@ template <typename Record>
 std::optional<Record> find_unless_hidden(const StateReader& state, const std::string& id) {
   try {
     return ledger::Transaction(state).find<Record>(id);
-  } catch (const RecordUnavailable&) {
+  } catch (const facts::RecordUnavailable&) {
     return std::nullopt;
   }
 }

@@ -9,8 +9,8 @@
 #include <optional>
 
 #include "kimberlite/v1/stock.pb.h"
+#include "node/facts/rules_view.h"
 #include "node/guidance/rows/paper_history.h"
-#include "node/guidance/rules_view.h"
 #include "node/guidance/stock/declared_lots.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
@@ -81,7 +81,8 @@ void UndrawnExports::mark(const StateReader& state, const std::string& party, co
   plan.values["number"] = issue.number();
   plan.values["issue_date"] = format_date(day);
   plan.values["carats"] = format_hundredths(open);
-  if (is_in_force(state, RulesFeature::kCorrections)) plan.values["write_off_date"] = format_date(day_of(*connected));
+  if (facts::is_in_force(state, RulesFeature::kCorrections))
+    plan.values["write_off_date"] = format_date(day_of(*connected));
 }
 
 }  // namespace kimberlite::guidance

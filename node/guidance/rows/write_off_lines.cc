@@ -19,9 +19,9 @@
 #include <vector>
 
 #include "kimberlite/v1/corrections.pb.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/stock/candidates.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -261,8 +261,9 @@ void WriteOffLines::announce_ids(std::span<const std::string> ids) {
 LineMatch WriteOffLines::match(const StateReader& state, const SigningParty& signer, const v1::Event& event) {
   const std::string& party = signer.party;
   v1::StockWriteOff row;
-  if (!is_in_force(state, RulesFeature::kCorrections) ||
-      !resolve_numbers_in(state, event, party).event.other().UnpackTo(&row) || !row.id().starts_with(party + "-"))
+  if (!facts::is_in_force(state, RulesFeature::kCorrections) ||
+      !facts::resolve_numbers_in(state, event, party).event.other().UnpackTo(&row) ||
+      !row.id().starts_with(party + "-"))
     return {};
   if (!claimed_.insert(row.id()).second)
     return {.rejection = RowPlan{RowPlan::Step::kReject,

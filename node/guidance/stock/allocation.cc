@@ -50,7 +50,7 @@ boost::json::object to_json(const Allocation& allocation) {
     if (lot.day) entry["date"] = format_date(*lot.day);
     if (!lot.owner.empty()) entry["owner"] = lot.owner;
     if (taken == 0) entry["left_out"] = stop ? "stop" : "frozen";
-    if (stop) entry["stop"] = to_json(*stop);
+    if (stop) entry["stop"] = facts::to_json(*stop);
     lots.push_back(std::move(entry));
   }
   return {{"lots", std::move(lots)},

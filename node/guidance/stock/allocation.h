@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "node/guidance/concerns/concern.h"
-#include "node/guidance/stock/lot.h"
+#include "node/facts/concerns/concern.h"
+#include "node/facts/stock_lot.h"
 #include "node/guidance/warnings/warnings.h"
 #include "proto/base/error.h"
 
@@ -20,9 +20,9 @@ namespace kimberlite::guidance {
 inline constexpr std::size_t kLeftOutLotsMax = 20;
 
 struct AllocatedLot {
-  StockLot lot;
-  std::int64_t taken = 0;            ///< 0 if the lot was left out, because it has a stop or is frozen.
-  std::optional<Concern> stop = {};  ///< Its first stop.
+  facts::StockLot lot;
+  std::int64_t taken = 0;                   ///< 0 if the lot was left out, because it has a stop or is frozen.
+  std::optional<facts::Concern> stop = {};  ///< Its first stop.
 };
 
 struct Allocation {

@@ -7,8 +7,8 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/stock.pb.h"
+#include "node/facts/rules_view.h"
 #include "node/guidance/empty_field.h"
-#include "node/guidance/rules_view.h"
 #include "node/guidance/stock/lot_choice.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/participants.h"
@@ -53,7 +53,7 @@ struct EventAllocation {
   std::optional<Allocation> of(v1::CorrectCertificate& event) const {
     auto certificate = find<v1::CertificateRecord>(event.number());
     if (!certificate || certificate->basis() != v1::BASIS_REEXPORT ||
-        !ledger::acts_for(RulesView(state, signer.ledger_time).context(), signer.party, certificate->exporter()))
+        !ledger::acts_for(facts::RulesView(state, signer.ledger_time).context(), signer.party, certificate->exporter()))
       return std::nullopt;
     StockDemand demand{.day = event.issue_day(),
                        .trader = event.exporter_trader(),
@@ -115,7 +115,7 @@ bool asks_for_allocation(const v1::Event& event) {
 std::optional<Allocation> Allocator::allocate(const StateReader& state, const SigningParty& signer, v1::Event& event,
                                               std::size_t further_lots) {
   if (!asks_for_allocation(event) || !is_participant_code(signer.party) ||
-      !is_in_force(state, RulesFeature::kCorrections))
+      !facts::is_in_force(state, RulesFeature::kCorrections))
     return std::nullopt;
   const EventAllocation allocation{state, signer, candidates_, further_lots};
   if (event.has_certificate_issue()) return allocation.of(*event.mutable_certificate_issue());

@@ -78,14 +78,14 @@ void StockCandidates::require_height(std::uint64_t height) {
 void StockCandidates::note_changes(const StateChanges& changes) {
   for (const auto& [key, value] : changes) {
     if (key.starts_with(ledger::key_of<v1::LotRecord>())) {
-      if (v1::LotRecord lot; lot.ParseFromString(value)) note_lot(stock_lot(lot));
+      if (v1::LotRecord lot; lot.ParseFromString(value)) note_lot(facts::stock_lot(lot));
     } else if (key.starts_with(ledger::key_of<v1::CertificateRecord>())) {
-      if (v1::CertificateRecord import; import.ParseFromString(value)) note_lot(stock_lot(import));
+      if (v1::CertificateRecord import; import.ParseFromString(value)) note_lot(facts::stock_lot(import));
     }
   }
 }
 
-void StockCandidates::note_lot(StockLot lot) {
+void StockCandidates::note_lot(facts::StockLot lot) {
   changed_open_.erase({std::exchange(changed_days_[lot.id], lot.day), lot.id});
   Position position(lot.day, lot.id);
   if (lot.remaining > 0) changed_open_.emplace(std::move(position), std::move(lot));
@@ -96,14 +96,14 @@ Result<boost::json::object> StockCandidates::read(const std::string& query) cons
   return stock_unreadable();
 }
 
-Result<std::list<StockLot>> StockCandidates::next_page(const LotSearch& search, Listing& listing) {
+Result<std::list<facts::StockLot>> StockCandidates::next_page(const LotSearch& search, Listing& listing) {
   if (listing.pages == kStockPagesMax || !listing.next.starts_with("stock?")) return stock_unreadable();
   TRY_ASSIGN(const boost::json::object page, read(listing.next));
-  std::list<StockLot> lots;
+  std::list<facts::StockLot> lots;
   for (const boost::json::value& entry : page.at("rows").get_array()) {
     const boost::json::object& row = entry.get_object();
     if ((text_at(row, "vouched_by") == "opening_stock") != search.is_declared) continue;
-    StockLot lot{
+    facts::StockLot lot{
         .id = text_at(row, "source"), .holder = search.participant, .remaining = figure_in(row, "left_centicarats")};
     const auto day = parse_date(text_at(row, "received_date"));
     if (!is_holder_code(lot.id) || (!search.is_declared && !day)) return stock_unreadable();
@@ -116,7 +116,8 @@ Result<std::list<StockLot>> StockCandidates::next_page(const LotSearch& search, 
   return lots;
 }
 
-Result<void> StockCandidates::for_each(const LotSearch& search, const std::function<bool(const StockLot&)>& visit) {
+Result<void> StockCandidates::for_each(const LotSearch& search,
+                                       const std::function<bool(const facts::StockLot&)>& visit) {
   if (cached_pages_ >= kStockPagesMax) {
     listings_.clear();
     cached_pages_ = 0;
@@ -129,14 +130,14 @@ Result<void> StockCandidates::for_each(const LotSearch& search, const std::funct
   for (;;) {
     const bool has_listed = listed != listing.lots.end();
     if (!has_listed && !listing.next.empty()) {
-      TRY_ASSIGN(std::list<StockLot> page, next_page(search, listing));
+      TRY_ASSIGN(std::list<facts::StockLot> page, next_page(search, listing));
       if (!page.empty()) listed = page.begin();
       listing.lots.splice(listing.lots.end(), page);
     } else if (has_listed && changed_days_.contains(listed->id)) {
       listed = listing.lots.erase(listed);
     } else if (changed != changed_open_.end() &&
                (!has_listed || std::tie(changed->second.day, changed->second.id) < std::tie(listed->day, listed->id))) {
-      const StockLot& lot = (changed++)->second;
+      const facts::StockLot& lot = (changed++)->second;
       if (search.is_declared && lot.day) return {};
       const bool is_sought = (search.is_declared || lot.day) && (search.owner.empty() || lot.owner == search.owner);
       if (is_sought && !visit(lot)) return {};
@@ -163,14 +164,15 @@ std::int64_t StockCandidates::added_after(const v1::CertificateRecord& import, s
   std::int64_t weight = 0;
   for (const v1::Delivery& delivery : import.deliveries())
     if (delivery.receipt_day() > day) weight += delivery.weight_centicarats();
-  const std::size_t expected = undated_supplements_after(import, day).size();
+  const std::size_t expected = facts::undated_supplements_after(import, day).size();
   if (expected == 0) return weight;
   const auto page = read(absl::StrCat("supplements?number=", import.number(), "&limit=", kStockPageRows));
   if (!page) return import.received_centicarats();
   std::size_t found = 0;
   for (const boost::json::value& row : page->at("rows").get_array()) {
     const auto time = parse_time(text_at(row.get_object(), "at"));
-    if (parse_date(text_at(row.get_object(), "receipt_date")) || (time && !is_after_local_day(*time, day))) continue;
+    if (parse_date(text_at(row.get_object(), "receipt_date")) || (time && !facts::is_after_local_day(*time, day)))
+      continue;
     ++found;
     weight = std::min(weight + figure_in(row.get_object(), "weight_centicarats"), import.received_centicarats());
   }

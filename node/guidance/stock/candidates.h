@@ -13,7 +13,7 @@
 #include <string>
 #include <utility>
 
-#include "node/guidance/stock/lot.h"
+#include "node/facts/stock_lot.h"
 #include "node/guidance/warnings/repeat_finder.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "proto/base/error.h"
@@ -48,7 +48,7 @@ class StockCandidates {
 
   /// Calls `visit` for each lot until it returns false. The lots from the table come without their origins, and those
   /// from a dry run are selected only by kind and owner. Fails with UNAVAILABLE if the tables are unreadable or lag.
-  Result<void> for_each(const LotSearch& search, const std::function<bool(const StockLot&)>& visit);
+  Result<void> for_each(const LotSearch& search, const std::function<bool(const facts::StockLot&)>& visit);
   /// Returns an upper bound on the participant's stock of these origins, in hundredths of a carat. Fails like
   /// for_each().
   [[nodiscard]] Result<std::int64_t> stock_at_most(const std::string& participant,
@@ -60,14 +60,14 @@ class StockCandidates {
  private:
   using Position = std::pair<std::optional<std::int32_t>, std::string>;  ///< a lot's date and id
   struct Listing {
-    std::list<StockLot> lots = {};
+    std::list<facts::StockLot> lots = {};
     std::string next = {};  ///< The query for the next page, or empty after the last one.
     std::size_t pages = 0;
   };
 
   [[nodiscard]] Result<boost::json::object> read(const std::string& query) const;
-  Result<std::list<StockLot>> next_page(const LotSearch& search, Listing& listing);
-  void note_lot(StockLot lot);
+  Result<std::list<facts::StockLot>> next_page(const LotSearch& search, Listing& listing);
+  void note_lot(facts::StockLot lot);
 
   TableLookup tables_;
   std::uint64_t height_ = 0;
@@ -76,7 +76,7 @@ class StockCandidates {
   std::size_t cached_pages_ = 0;
   /// These two have at most one entry for each record that the dry run itself keeps.
   std::map<std::string, std::optional<std::int32_t>> changed_days_;
-  std::map<Position, StockLot> changed_open_;
+  std::map<Position, facts::StockLot> changed_open_;
 };
 
 }  // namespace kimberlite::guidance

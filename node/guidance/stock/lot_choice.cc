@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "node/guidance/concerns/assessor.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/concerns/assessor.h"
+#include "node/facts/rules_view.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/participants.h"
@@ -66,7 +66,7 @@ class LotChoice {
   /// The rules check these draws, as they do for named sources.
   Result<void> take_fixed_lots() {
     for (const auto& [id, weight] : demand_.fixed) {
-      auto lot = find_stock_lot(state_, id);
+      auto lot = facts::find_stock_lot(state_, id);
       if (!lot)
         return fail(Reason::SOURCE_UNKNOWN, "sources", absl::StrCat("the source ", id, " is not in stock"),
                     "Check its number.");
@@ -84,7 +84,7 @@ class LotChoice {
   void keep_earlier_sources() {
     if (!demand_.corrected || !ledger::holds_its_sources(*demand_.corrected)) return;
     for (const v1::Source& source : demand_.corrected->sources()) {
-      auto lot = find_stock_lot(state_, source.number());
+      auto lot = facts::find_stock_lot(state_, source.number());
       if (missing() == 0 || !lot || !fits(*lot) || demand_.fixed.contains(source.number())) continue;
       lot->remaining += source.weight_centicarats();
       const std::int64_t late = demand_.day < demand_.corrected->issue_day() ? added_later(*lot) : 0;
@@ -96,8 +96,8 @@ class LotChoice {
   }
 
   /// Other draws are assumed to have taken the lot's oldest carats, so these are the last that remain.
-  [[nodiscard]] std::int64_t added_later(const StockLot& lot) const {
-    if (!lot.day || !is_after_local_day(now_, demand_.day)) return 0;
+  [[nodiscard]] std::int64_t added_later(const facts::StockLot& lot) const {
+    if (!lot.day || !facts::is_after_local_day(now_, demand_.day)) return 0;
     const auto import = ledger::Transaction(state_).find<v1::CertificateRecord>(lot.id);
     return import ? candidates_.added_after(*import, demand_.day) : 0;
   }
@@ -108,12 +108,12 @@ class LotChoice {
     search_.owner = owner;
     for (LotSearch begun; begun != search_ && !has_ended_early_;) {
       begun = search_;
-      TRY(candidates_.for_each(begun, [&](const StockLot& lot) { return consider(lot) && begun == search_; }));
+      TRY(candidates_.for_each(begun, [&](const facts::StockLot& lot) { return consider(lot) && begun == search_; }));
     }
     return {};
   }
 
-  bool fits(const StockLot& lot) {
+  bool fits(const facts::StockLot& lot) {
     if (lot.day > demand_.day || (!demand_.origins.empty() && !lot.origins.without(demand_.origins).empty()))
       return false;
     const auto [holder, is_new] = acts_for_.try_emplace(lot.holder);
@@ -122,7 +122,7 @@ class LotChoice {
   }
 
   /// Returns false if no later candidate is needed.
-  bool consider(const StockLot& candidate) {
+  bool consider(const facts::StockLot& candidate) {
     if (candidate.day > demand_.day) return false;
     const auto is_skipped = [&](const std::string& origin) { return search_.skipped_origins.contains(origin); };
     if (!fits(candidate) || std::ranges::any_of(candidate.origins.known, is_skipped) ||
@@ -148,16 +148,16 @@ class LotChoice {
   }
 
   /// Returns the lot as the state has it, or nullopt if the event cannot name it.
-  std::optional<AllocatedLot> assess(const StockLot& candidate) {
-    const auto with_stop = [](StockLot lot, const Concerns& concerns) {
+  std::optional<AllocatedLot> assess(const facts::StockLot& candidate) {
+    const auto with_stop = [](facts::StockLot lot, const facts::Concerns& concerns) {
       AllocatedLot assessed{.lot = std::move(lot)};
-      if (concerns.level() == ConcernLevel::kStop) assessed.stop = concerns.list.front();
+      if (concerns.level() == facts::ConcernLevel::kStop) assessed.stop = concerns.list.front();
       return assessed;
     };
     const ledger::Transaction records(state_);
     if (!candidate.day)
       return records.find<v1::LotRecord>(candidate.id).transform([&](const v1::LotRecord& lot) {
-        return with_stop(stock_lot(lot), assessor_.of(lot));
+        return with_stop(facts::stock_lot(lot), assessor_.of(lot));
       });
     auto import = records.find<v1::CertificateRecord>(candidate.id);
     if (!import) return std::nullopt;
@@ -167,10 +167,10 @@ class LotChoice {
       return std::nullopt;
     // An import's sources never give it a stop, and following them can take hundreds of reads.
     import->clear_sources();
-    return with_stop(stock_lot(*import), assessor_.own(*import));
+    return with_stop(facts::stock_lot(*import), assessor_.own(*import));
   }
 
-  void take(StockLot lot, std::int64_t usable) {
+  void take(facts::StockLot lot, std::int64_t usable) {
     std::vector<AllocatedLot>& lots = result_.lots;
     const auto is_same = [&](const AllocatedLot& one) { return one.lot.id == lot.id; };
     auto entry = demand_.corrected ? std::ranges::find_if(lots, is_same) : lots.end();
@@ -258,8 +258,8 @@ class LotChoice {
   const StockDemand& demand_;
   StockCandidates& candidates_;
   TimeMs now_;
-  RulesView rules_;
-  Assessor assessor_;
+  facts::RulesView rules_;
+  facts::Assessor assessor_;
   LotSearch search_;
   Allocation result_;
   std::multiset<std::int64_t> taken_weights_;  ///< One entry for each source.

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "kimberlite/v1/corrections.pb.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
 #include "node/guidance/totals/booked_shipment.h"
 #include "node/guidance/totals/price_exposure.h"
 #include "node/ledger/lookups/confidentiality.h"
@@ -445,7 +445,7 @@ const char* figure_status_name(FigureStatus status) {
 }  // namespace
 
 Result<TradeDraft> draft_trade_report(const TradeDraftRequest& request) {
-  RulesView view(request.state, request.ledger_time);
+  facts::RulesView view(request.state, request.ledger_time);
   const ledger::Context& rules = view.context();
   if (!ledger::has_confidential_values(rules))
     return fail(Reason::NOT_CONFIDENTIAL, "", "the values on this network are plaintext, so totals need no proof",

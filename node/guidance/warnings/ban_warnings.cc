@@ -6,8 +6,9 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/measures.pb.h"
+#include "node/facts/rules_view.h"
 #include "node/guidance/changed_ban.h"
-#include "node/guidance/rules_view.h"
+#include "node/ledger/certificate/ship.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/mines.h"
@@ -80,7 +81,7 @@ void warn_of_past_trade(const ledger::Context& rules, const std::string& id, std
   v1::CertificateRecord goods = correction->after().certificate();
   if (goods.shipped_ms() == 0 || (!correction->widens() && correction->before().certificate().shipped_ms() != 0))
     return;
-  const std::string date = format_date(goods.ship_day() != 0 ? goods.ship_day() : day_of(TimeMs{goods.shipped_ms()}));
+  const std::string date = format_date(ledger::day_of_shipment(goods));
   goods.clear_shipped_ms();
   if (ledger::require_may_trade(rules, goods) && ledger::require_from_open_areas(rules, goods) &&
       ledger::require_no_ban(rules, goods))
@@ -141,22 +142,22 @@ void add_ban_warnings(const StateReader& state, const v1::Event& event, const Si
     return key.empty() ? std::nullopt : ledger::Transaction(state).load<v1::BanRecord>(key);
   };
   if (v1::CorrectSign signature; event.other().UnpackTo(&signature) && !signature.envelope_id().empty())
-    warn_of_past_trade(RulesView(state, signer.ledger_time).context(), signature.id(), warnings);
+    warn_of_past_trade(facts::RulesView(state, signer.ledger_time).context(), signature.id(), warnings);
   if (!event.receipt_confirm().ban_exception().empty() || !event.receipt_supplement().ban_exception().empty())
-    warn_of_late_shipment(RulesView(state, signer.ledger_time).context(), event, warnings);
+    warn_of_late_shipment(facts::RulesView(state, signer.ledger_time).context(), event, warnings);
   if (v1::CorrectCertificate details; event.other().UnpackTo(&details))
-    warn_of_date_under_ban(RulesView(state, signer.ledger_time).context(), details, warnings);
+    warn_of_date_under_ban(facts::RulesView(state, signer.ledger_time).context(), details, warnings);
   // This warning needs no record, so that a root key that signs offline gets it too.
   if (event.other().Is<v1::BanLift>())
-    warnings.push_back(lifted_ban_warning(is_in_force(state, RulesFeature::kBansStateTheirStart)));
+    warnings.push_back(lifted_ban_warning(facts::is_in_force(state, RulesFeature::kBansStateTheirStart)));
   if (v1::BanImpose imposed; event.other().UnpackTo(&imposed)) {
     const auto start_after = [&](const v1::BanRecord& lifted) {
       if (imposed.start_day() != 0) return TimeMs{imposed.start_day() * kDayMs};
       return ledger::start_after_lifting(lifted, signer.ledger_time,
-                                         RulesView(state, signer.ledger_time).context().rules_version);
+                                         facts::RulesView(state, signer.ledger_time).context().rules_version);
     };
     if (const auto ban = ban_before(imposed); ban && ban->to_ms() != 0 && start_after(*ban).value > ban->from_ms())
-      warnings.push_back(ban_gap_warning(*ban, is_in_force(state, RulesFeature::kBansStateTheirStart)));
+      warnings.push_back(ban_gap_warning(*ban, facts::is_in_force(state, RulesFeature::kBansStateTheirStart)));
   }
   if (v1::BanAmend amendment; event.other().UnpackTo(&amendment))
     if (const auto ban = ban_before(amendment); ban && ban->to_ms() == 0) warn_of_weaker_ban(*ban, amendment, warnings);

@@ -9,7 +9,7 @@
 
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
 #include "node/ledger/certificate/adoption.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
@@ -176,7 +176,7 @@ void add_connection_warnings(const StateReader& state, const v1::Event& event, c
   const bool receives = event.has_certificate_arrive() || event.has_receipt_acknowledge() ||
                         event.has_receipt_confirm() || event.has_receipt_supplement();
   if (!receives && !event.has_certificate_issue() && !event.other().Is<v1::CertificateAttest>()) return;
-  RulesView rules(state, signer.ledger_time);
+  facts::RulesView rules(state, signer.ledger_time);
   if (!rules.context().has(RulesFeature::kUnconnectedParticipants)) return;
   if (event.has_certificate_issue())
     warn_of_opening_lot(rules.context(), event.certificate_issue(), signer.party, lots, warnings);

@@ -5,7 +5,7 @@
 
 #include "kimberlite/v1/documents.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/documents/document_quota.h"
 #include "node/ledger/transaction.h"
@@ -27,7 +27,7 @@ std::string quota_megabytes(std::int64_t bytes) {
 
 std::optional<EventWarning> document_quota_warning(const StateReader& state, std::span<const v1::Event> events,
                                                    const SigningParty& signer) {
-  std::optional<RulesView> rules;
+  std::optional<facts::RulesView> rules;
   for (const v1::Event& event : events) {
     v1::DocumentAdd addition;
     if (!event.other().UnpackTo(&addition)) continue;

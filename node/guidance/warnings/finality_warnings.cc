@@ -9,7 +9,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
@@ -68,7 +68,8 @@ bool can_be_recorded_again(const ledger::Context& context, v1::CertificateRecord
 void add_finality_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
                            std::vector<EventWarning>& warnings) {
   const bool is_final = is_final_step(event);
-  if ((!is_final && event.certificate_issue().sources().empty()) || is_in_force(state, RulesFeature::kCorrections))
+  if ((!is_final && event.certificate_issue().sources().empty()) ||
+      facts::is_in_force(state, RulesFeature::kCorrections))
     return;
   warn_of_first_draws(state, event.certificate_issue(), warnings);
   const std::string id = event_certificate_number(event);
@@ -80,7 +81,7 @@ void add_finality_warnings(const StateReader& state, const v1::Event& event, con
   if (!event.other().Is<v1::CertificateVoidRecord>()) return;
   const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(id);
   if (!record || !ledger::require_recorded(*record) ||
-      can_be_recorded_again(RulesView(state, signer.ledger_time).context(), *record))
+      can_be_recorded_again(facts::RulesView(state, signer.ledger_time).context(), *record))
     return;
   const std::string carats = format_hundredths(record->weight_centicarats());
   warnings.push_back(

@@ -4,7 +4,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/traders.h"
 #include "node/ledger/motions/motions.h"
@@ -46,7 +46,7 @@ void warn_of_member_states(const StateReader& state, const v1::ParticipantAdmit&
 void warn_of_unproven_root_key(const StateReader& state, const v1::RollApply& application,
                                std::vector<EventWarning>& warnings) {
   if (application.root_key().empty() || !application.proof().empty() ||
-      !is_in_force(state, RulesFeature::kEveryKeyProvesPossession))
+      !facts::is_in_force(state, RulesFeature::kEveryKeyProvesPossession))
     return;
   warnings.push_back(
       {kNoProof,
@@ -88,7 +88,7 @@ void warn_of_expired_motion(const StateReader& state, const v1::MotionClose& clo
                             std::vector<EventWarning>& warnings) {
   const auto motion = ledger::Transaction(state).find<v1::MotionRecord>(closing.id());
   if (!motion || closing.result() != v1::MOTION_STATE_ADOPTED || now.value < motion->closes_ms()) return;
-  const auto end = ledger::valid_until_if_adopted(RulesView(state, now).context(), *motion);
+  const auto end = ledger::valid_until_if_adopted(facts::RulesView(state, now).context(), *motion);
   if (!end || now < *end) return;
   const std::string date = format_date(day_of(*end));
   warnings.push_back({"motion_expired",

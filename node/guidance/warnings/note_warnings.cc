@@ -4,9 +4,9 @@
 #include <cstdint>
 
 #include "kimberlite/v1/corrections.pb.h"
-#include "node/guidance/concerns/mine_concerns.h"
-#include "node/guidance/concerns/restriction_concerns.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/concerns/mine_concerns.h"
+#include "node/facts/concerns/restriction_concerns.h"
+#include "node/facts/rules_view.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/mines.h"
 #include "node/ledger/lookups/closed_areas.h"
@@ -31,9 +31,9 @@ void warn_of_old_production(std::int32_t mined_day, TimeMs now, std::vector<Even
                       concat({"The date of mining, ", date, ", is more than a year ago. Check the year."})});
 }
 
-void warn_of_findings(const Findings& findings, std::vector<EventWarning>& warnings) {
-  for (const Finding& found : findings)
-    warnings.push_back({found.concern.code(), found.concern.values, describe(found.concern)});
+void warn_of_findings(const facts::Findings& findings, std::vector<EventWarning>& warnings) {
+  for (const facts::Finding& found : findings)
+    warnings.push_back({found.concern.code(), found.concern.values, facts::describe(found.concern)});
 }
 
 /// `certificate` has the exporter, the zone and the date of shipment to compare, if any.
@@ -41,9 +41,9 @@ void warn_of_mines(const StateReader& state, TimeMs now, const v1::CertificateRe
                    const ledger::NoteDraws& draws, std::vector<EventWarning>& warnings) {
   const auto mines = ledger::mines_behind(ledger::Transaction(state), draws);
   if (!mines || mines->empty()) return;
-  Findings findings;
-  RulesView rules(state, now);
-  find_contradictions(rules.context(), certificate, *mines, findings);
+  facts::Findings findings;
+  facts::RulesView rules(state, now);
+  facts::find_contradictions(rules.context(), certificate, *mines, findings);
   warn_of_findings(findings, warnings);
   if (const auto mine = std::ranges::find_if(*mines, &ledger::MinedGoods::is_revoked); mine != mines->end())
     warnings.push_back({"revoked_source",
@@ -67,24 +67,25 @@ void warn_of_admitted_shipment(const StateReader& state, TimeMs now, v1::Certifi
   if (certificate.shipped_ms() == 0 ||
       (details.ship_day() == certificate.ship_day() && details.zone() == certificate.zone() && details.notes().empty()))
     return;
-  RulesView rules(state, now);
+  facts::RulesView rules(state, now);
   const auto violations = [&](const ledger::NoteDraws& draws) {
     const auto mines = ledger::mines_behind(ledger::Transaction(state), draws);
-    Findings findings;
-    find_shipment_in_closure(rules.context(), certificate, mines.value_or(std::vector<ledger::MinedGoods>()), findings);
-    find_shipment_under_measure(rules.context(), certificate, findings);
+    facts::Findings findings;
+    facts::find_shipment_in_closure(rules.context(), certificate, mines.value_or(std::vector<ledger::MinedGoods>()),
+                                    findings);
+    facts::find_shipment_under_measure(rules.context(), certificate, findings);
     return findings;
   };
-  const ledger::NoteDraws draws = noted_draws(ledger::Transaction(state), certificate);
-  const Findings known = violations(draws);
+  const ledger::NoteDraws draws = facts::noted_draws(ledger::Transaction(state), certificate);
+  const facts::Findings known = violations(draws);
   // As in the rules, a later date moves the time of the shipment forward.
   if (details.ship_day() != certificate.ship_day())
     certificate.set_shipped_ms(std::max(certificate.shipped_ms(), std::min(details.ship_day() * kDayMs, now.value)));
   certificate.set_ship_day(details.ship_day());
   certificate.set_zone(details.zone());
-  Findings admitted = violations(details.notes().empty() ? draws : details.notes());
-  for (const Finding& old : known)
-    std::erase_if(admitted, [&](const Finding& one) { return one.concern.values == old.concern.values; });
+  facts::Findings admitted = violations(details.notes().empty() ? draws : details.notes());
+  for (const facts::Finding& old : known)
+    std::erase_if(admitted, [&](const facts::Finding& one) { return one.concern.values == old.concern.values; });
   warn_of_findings(admitted, warnings);
 }
 
@@ -98,7 +99,7 @@ void warn_of_new_area(const StateReader& state, TimeMs now, const std::string& f
     return ledger::is_same_area(former->participant(), name, area);
   };
   if (is_new_area(former->area())) return;
-  RulesView rules(state, now);
+  facts::RulesView rules(state, now);
   const v1::ClosedAreasRecord areas = ledger::load_closed_areas(rules.context(), former->participant());
   if (std::ranges::none_of(areas.closures(), is_new_area, &v1::AreaClosure::zone)) return;
   warnings.push_back({"area_has_closure",
@@ -122,9 +123,9 @@ void warn_of_corrected_note(const StateReader& state, TimeMs now, const v1::Corr
                                 .licence = details.licence(),
                                 .area = licence->area(),
                                 .noted_at = TimeMs{note->noted_ms()}};
-  Findings findings;
-  RulesView rules(state, now);
-  find_contradictions(rules.context(), goods, {mine}, findings);
+  facts::Findings findings;
+  facts::RulesView rules(state, now);
+  facts::find_contradictions(rules.context(), goods, {mine}, findings);
   warn_of_findings(findings, warnings);
   if (findings.empty()) warn_of_new_area(state, now, note->licence(), licence->area(), warnings);
 }
@@ -151,7 +152,7 @@ void add_note_warnings(const StateReader& state, const v1::Event& event, TimeMs 
   if (!certificate) return;
   if (amends) warn_of_admitted_shipment(state, now, *certificate, details, warnings);
   ledger::NoteDraws draws = links ? link.sources() : details.notes();
-  if (draws.empty()) draws = noted_draws(records, *certificate);
+  if (draws.empty()) draws = facts::noted_draws(records, *certificate);
   if (draws.empty()) return;
   if (ends) {
     warnings.push_back({"notes_stay_drawn",

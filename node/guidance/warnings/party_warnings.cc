@@ -5,8 +5,8 @@
 
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/parameters.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/parameters.h"
+#include "node/facts/rules_view.h"
 #include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
@@ -57,8 +57,9 @@ std::optional<Companies> companies_in(const StateReader& state, const v1::Event&
 void warn_of_unenrolled_importer(const StateReader& state, const std::string& importer, TimeMs now,
                                  std::vector<EventWarning>& warnings) {
   // Nobody in a participant that is not connected can enrol, and its receipt comes back on paper.
-  if (importer.empty() || ledger::is_unconnected(RulesView(state, now).context(), importer)) return;
-  const bool needs_reason = receipt_policy_in_force(state, importer, now) == v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY;
+  if (importer.empty() || ledger::is_unconnected(facts::RulesView(state, now).context(), importer)) return;
+  const bool needs_reason =
+      facts::receipt_policy_in_force(state, importer, now) == v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY;
   warnings.push_back(
       {"importer_not_enrolled",
        {{"importer", importer}, {"needs_reason", needs_reason}},

@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "kimberlite/v1/corrections.pb.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
 #include "node/ledger/corrections/proposals.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/lookups/participants.h"
@@ -115,7 +115,7 @@ void add_price_warnings(const StateReader& state, const v1::Event& event, const 
   if (!content) return;
   const std::vector<std::string> reasons = published_reasons(event, *content->message);
   if (!signs && reasons.empty()) return;
-  RulesView view(state, signer.ledger_time);
+  facts::RulesView view(state, signer.ledger_time);
   const ledger::Context& rules = view.context();
   const bool hides_prices =
       ledger::has_confidential_values(rules) || rules.network.log_readers() != v1::LOG_READERS_PUBLIC;

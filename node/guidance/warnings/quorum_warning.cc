@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "node/guidance/state_view.h"
+#include "node/facts/state_view.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/voting_set.h"
 
@@ -25,7 +25,7 @@ std::optional<ValidatorChange> validator_change_by(const StateReader& state, Tim
   // node's status may be out of date.
   const auto applied = ledger::apply_envelope(state, {.time_ms = ledger_time, .epoch = before.epoch}, envelope);
   if (!applied) return std::nullopt;
-  const ledger::VotingSet after = ledger::voting_set(state_with(state, applied->changes));
+  const ledger::VotingSet after = ledger::voting_set(facts::state_with(state, applied->changes));
   ValidatorChange change{.before = before.validators, .after = after.validators};
   for (const ledger::Candidate& candidate : after.candidates)
     if (std::ranges::find(before.candidates, candidate) == before.candidates.end())

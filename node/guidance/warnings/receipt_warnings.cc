@@ -9,10 +9,11 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/concerns/record_concerns.h"
-#include "node/guidance/parameters.h"
+#include "node/facts/concerns/record_concerns.h"
+#include "node/facts/importer_report.h"
+#include "node/facts/parameters.h"
+#include "node/facts/verdicts/import_receipt.h"
 #include "node/guidance/seals.h"
-#include "node/guidance/verdicts/import_receipt.h"
 #include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/steps.h"
@@ -47,7 +48,7 @@ bool compare_weight(const StateReader& state, TimeMs now, const v1::CertificateR
                     const Received& received, std::vector<EventWarning>& warnings) {
   const std::int64_t less = certificate.weight_centicarats() - received.weight_centicarats;
   if (less == 0 ||
-      !tolerance_in_force(state, now).differs(received.weight_centicarats, certificate.weight_centicarats()))
+      !facts::tolerance_in_force(state, now).differs(received.weight_centicarats, certificate.weight_centicarats()))
     return false;
   const std::string_view name = less > 0 ? "less" : "more";
   const std::string carats = format_hundredths(less > 0 ? less : -less);
@@ -100,7 +101,7 @@ void compare_shipment(const StateReader& state, TimeMs now, const v1::Certificat
 }
 
 void compare_with_ship_day(std::int32_t receipt_day, std::int32_t ship_day, std::vector<EventWarning>& warnings) {
-  if (!precedes_shipment(receipt_day, ship_day)) return;
+  if (!facts::precedes_shipment(receipt_day, ship_day)) return;
   const std::string date = format_date(ship_day);
   warnings.push_back({"before_shipment",
                       {{"date", date}},
@@ -135,7 +136,7 @@ void compare_with_report(const StateReader& state, const v1::CertificateRecord& 
                          const v1::ReceiptConfirm& receipt, std::vector<EventWarning>& warnings) {
   if (!certificate.has_acknowledgement()) return;
   const v1::Acknowledgement& report = certificate.acknowledgement();
-  const ledger::WeightTolerance tolerance = tolerance_in_force(state, TimeMs{report.at_ms()});
+  const ledger::WeightTolerance tolerance = facts::tolerance_in_force(state, TimeMs{report.at_ms()});
   if (tolerance.differs(report.weight_centicarats(), receipt.weight_centicarats())) {
     const std::string reported = format_hundredths(report.weight_centicarats());
     const std::string carats = format_hundredths(receipt.weight_centicarats());
@@ -265,8 +266,8 @@ void warn_of_deliveries(const StateReader& state, const v1::Event& event, std::v
   const auto certificate =
       ledger::Transaction(state).find<v1::CertificateRecord>(is_carried_over ? details.number() : receipt.number());
   if (!certificate || !receipt.supplement().empty()) return;
-  const std::string date = receipt_date(*certificate);
-  if (supplement_date(*certificate) <= date) return;
+  const std::string date = facts::receipt_date(*certificate);
+  if (facts::supplement_date(*certificate) <= date) return;
   const bool states_one_value =
       is_carried_over
           ? details.value_cents() != certificate->value_cents()
@@ -307,7 +308,7 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
     const v1::ReceiptAcknowledge& report = event.receipt_acknowledge();
     if (const auto certificate = certificate_of(report))
       check_acknowledgement(state, now, *certificate, report, warnings);
-    if (doubts_seals(report))
+    if (facts::doubts_seals(report))
       warnings.push_back({"seals_unconfirmed",
                           {},
                           "You are not confirming that the seals were intact. Both offices and the observers will see "

@@ -5,8 +5,8 @@
 #include <string_view>
 
 #include "kimberlite/v1/reports.pb.h"
+#include "node/facts/rules_view.h"
 #include "node/guidance/encryption.h"
-#include "node/guidance/rules_view.h"
 #include "node/guidance/stock/declared_lots.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/reports/period.h"
@@ -110,7 +110,7 @@ std::optional<EventWarning> differing_report_warning(const StateReader& state, c
       look_up_rows(tables, ledger::concat({"flows?limit=1000&participant=", signer.party, "&quarter=", period}));
   if (!rows) return std::nullopt;
   // A report may include trade from before the participant joined, which the ledger lacks.
-  const std::int32_t opened = opening_day(RulesView(state, signer.ledger_time).context(), signer.party);
+  const std::int32_t opened = opening_day(facts::RulesView(state, signer.ledger_time).context(), signer.party);
   const bool is_partial = opened > 0 && period <= ledger::quarter_of(opened - 1);
   std::vector<DifferingFigure> differing;
   for (const std::string_view flow : {"export", "import"}) {

@@ -12,8 +12,10 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/corrections/changes.h"
+#include "node/facts/corrected_fields.h"
 #include "node/guidance/corrections/review.h"
+#include "node/ledger/certificate/receipt.h"
+#include "node/ledger/certificate/ship.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/notes.h"
 #include "node/ledger/state_key.h"
@@ -30,7 +32,7 @@ namespace json = boost::json;
 using ledger::concat;
 
 /// Returns the amount that an event states for the goods line, source or note of a change, or "".
-std::string amount_listed_for(const json::object& event, const FieldChange& change) {
+std::string amount_listed_for(const json::object& event, const facts::FieldChange& change) {
   for (const char* name : {"hs", "sources", "notes"}) {
     if (!event.contains(name)) continue;
     for (const json::value& entry : event.at(name).as_array())
@@ -42,7 +44,7 @@ std::string amount_listed_for(const json::object& event, const FieldChange& chan
 }
 
 /// Returns true if `event` also makes a change that the proposal `earlier` makes.
-bool keeps_change(const json::object& event, const json::object& earlier, const FieldChange& change) {
+bool keeps_change(const json::object& event, const json::object& earlier, const facts::FieldChange& change) {
   const auto agrees = [&](std::string_view name) {
     return event.contains(name) ? earlier.contains(name) && event.at(name) == earlier.at(name)
                                 : !earlier.contains(name);
@@ -65,14 +67,14 @@ void warn_of_dropped_changes(const v1::Event& event, const v1::CorrectionRecord&
   const bool is_readable = !pending.event().empty() && proposal.ParseFromString(pending.event());
   const json::object earlier = is_readable ? event_to_json(proposal) : json::object();
   const json::object stated = event_to_json(event);
-  std::vector<FieldChange> dropped = changes_between(pending.before(), pending.after());
-  std::erase_if(dropped, [&](const FieldChange& change) { return keeps_change(stated, earlier, change); });
+  std::vector<facts::FieldChange> dropped = facts::changes_between(pending.before(), pending.after());
+  std::erase_if(dropped, [&](const facts::FieldChange& change) { return keeps_change(stated, earlier, change); });
   if (dropped.empty()) return;
   json::array codes;
-  for (const FieldChange& change : dropped)
+  for (const facts::FieldChange& change : dropped)
     codes.emplace_back(concat({change.field, change.of.empty() ? "" : ":", change.of}));
-  const std::string list = absl::StrJoin(dropped, "; ", [](std::string* text, const FieldChange& change) {
-    *text += concat({change_label(change), " to ", change.after.empty() ? "none" : change.after});
+  const std::string list = absl::StrJoin(dropped, "; ", [](std::string* text, const facts::FieldChange& change) {
+    *text += concat({facts::change_label(change), " to ", change.after.empty() ? "none" : change.after});
   });
   warnings.push_back({"drops_changes",
                       {{"correction", pending.id()}, {"changes", codes}},
@@ -133,9 +135,7 @@ void warn_of_uncovered_notes(const StateReader& state, const v1::Event& event, c
 
 /// Returns the day of the certificate's shipment or receipt, or 0 if it has none.
 std::int32_t day_of_movement(const v1::CertificateRecord& certificate, bool is_shipment) {
-  const TimeMs entered{is_shipment ? certificate.shipped_ms() : certificate.received_ms()};
-  const std::int32_t stated = is_shipment ? certificate.ship_day() : certificate.receipt_day();
-  return entered.value != 0 && stated != 0 ? stated : day_of(entered);
+  return is_shipment ? ledger::day_of_shipment(certificate) : ledger::day_of_receipt(certificate);
 }
 
 void warn_of_omitted_date(const StateReader& state, const v1::Event& event, const SigningParty& signer,
@@ -154,7 +154,7 @@ void warn_of_omitted_date(const StateReader& state, const v1::Event& event, cons
                  format_date(day), ". If today is wrong, give the true date and the reason for the delay (",
                  ships ? "ship_date" : "receipt_date", " and late_cause)."})});
   };
-  for (const v1::CorrectionRecord& correction : applied_corrections(state, certificate->last_correction())) {
+  for (const v1::CorrectionRecord& correction : facts::applied_corrections(state, certificate->last_correction())) {
     const std::int32_t day = day_of_movement(correction.before().certificate(), ships);
     if (day != 0 && day < day_of(signer.ledger_time))
       return warn(ships ? "undated_shipment" : "undated_receipt", "the entry that was undone was dated ", day);

@@ -9,13 +9,14 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/stock.pb.h"
-#include "node/guidance/stock/lot.h"
+#include "node/facts/stock_lot.h"
 #include "node/guidance/stock/write_offs.h"
 #include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/amounts.h"
+#include "node/ledger/stock/balances.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
@@ -30,7 +31,7 @@ void warn_of_other_owners(const StateReader& state, const std::string& trader, c
   std::set<std::string> others;
   std::int64_t weight = 0;
   for (const v1::Source& source : sources) {
-    const auto lot = find_stock_lot(state, source.number());
+    const auto lot = facts::find_stock_lot(state, source.number());
     if (!lot || lot->owner.empty() || lot->owner == trader || !ledger::require_weight(source.weight_centicarats()))
       continue;
     others.insert(lot->owner);
@@ -50,7 +51,7 @@ void warn_of_other_owners(const StateReader& state, const std::string& trader, c
 void warn_of_later_sources(const StateReader& state, const ledger::Sources& sources, std::int32_t day,
                            std::string_view name, std::string_view entry, std::vector<EventWarning>& warnings) {
   for (const v1::Source& source : sources) {
-    const auto lot = find_stock_lot(state, source.number());
+    const auto lot = facts::find_stock_lot(state, source.number());
     if (day == 0 || !lot || !lot->day || *lot->day <= day) continue;
     const std::string date = format_date(*lot->day);
     warnings.push_back({name,
@@ -67,9 +68,9 @@ void warn_of_later_supplements(const StateReader& state, const ledger::Sources& 
     if (day == 0 || !is_certificate_id(source.number())) continue;
     const auto import = ledger::Transaction(state).find<v1::CertificateRecord>(source.number());
     if (!import) continue;
-    const StockLot lot = stock_lot(*import);
+    const facts::StockLot lot = facts::stock_lot(*import);
     std::vector<std::int32_t> later;
-    for (const TimeMs time : undated_supplements_after(*import, day)) later.push_back(day_of(time));
+    for (const TimeMs time : facts::undated_supplements_after(*import, day)) later.push_back(day_of(time));
     for (const v1::Delivery& delivery : import->deliveries())
       if (delivery.receipt_day() > day) later.push_back(delivery.receipt_day());
     if (later.empty() || lot.day > day || (is_allocated && source.weight_centicarats() < lot.remaining)) continue;
@@ -109,8 +110,9 @@ void warn_of_later_receipt(const StateReader& state, const v1::CorrectReceipt& e
   const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(event.number());
   if (!certificate) return;
   const v1::Delivery* delivery = ledger::find_delivery(*certificate, event.supplement());
-  if (event.receipt_day() <= (delivery != nullptr ? delivery->receipt_day() : stock_lot(*certificate).day)) return;
-  const std::int64_t used = certificate->drawn_centicarats() + certificate->written_off_centicarats();
+  if (event.receipt_day() <= (delivery != nullptr ? delivery->receipt_day() : facts::stock_lot(*certificate).day))
+    return;
+  const std::int64_t used = ledger::used_centicarats(*certificate);
   if (used == 0) return;
   const std::string carats = format_hundredths(used);
   const std::string date = format_date(event.receipt_day());

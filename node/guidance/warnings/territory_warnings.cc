@@ -13,7 +13,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
-#include "node/guidance/source_origins.h"
+#include "node/facts/source_origins.h"
 #include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/origin_set.h"
@@ -108,7 +108,7 @@ void add_territory_warnings(const StateReader& state, const v1::Event& event, co
   std::set<std::string> expected{party, admission.code()};
   expected.insert(admission.territories().begin(), admission.territories().end());
   if (v1::CertificateRecordPrinted record; stated.other().UnpackTo(&record)) expected.insert(record.exporter());
-  if (auto inherited = origins_of_sources(state, stated.certificate_issue())) expected.merge(inherited->known);
+  if (auto inherited = facts::origins_of_sources(state, stated.certificate_issue())) expected.merge(inherited->known);
   if (const auto draft = amendment_draft(state, stated)) expected.merge(ledger::origins_of(draft->before).known);
   for (const std::string& code : expected) found.mined.erase(code);
   if (found.origins.contains("EC") && !expected.contains("EC")) {

@@ -10,10 +10,10 @@
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/reports.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/source_origins.h"
+#include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/encryption.h"
-#include "node/guidance/rules_view.h"
-#include "node/guidance/source_origins.h"
-#include "node/guidance/verdicts/certificate_ids.h"
 #include "node/guidance/warnings/amendment_draft.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/trade_restrictions.h"
@@ -82,7 +82,7 @@ void warn_of_further_origins(const StateReader& state, const v1::CertificateReco
   if (certificate.allocated()) return;
   v1::CertificateIssue issue;
   *issue.mutable_sources() = certificate.sources();
-  const auto inherited = origins_of_sources(state, issue);
+  const auto inherited = facts::origins_of_sources(state, issue);
   if (!inherited) return;
   accepted.add(*inherited);
   const ledger::OriginSet further = ledger::listed_origins(certificate).without(accepted);
@@ -99,7 +99,7 @@ void warn_before_issue(const StateReader& state, const ledger::Context& context,
   certificate.set_exporter(context.signer.party());
   certificate.set_origin(issue.origin());
   if (context.has(RulesFeature::kOriginSets) && issue.origin().empty())
-    ledger::set_origins(certificate, origins_of_sources(state, issue).value_or(ledger::listed_origins(issue)));
+    ledger::set_origins(certificate, facts::origins_of_sources(state, issue).value_or(ledger::listed_origins(issue)));
   if (context.has(RulesFeature::kFurtherOrigins) && !ledger::listed_origins(issue).empty()) {
     ledger::set_origins(certificate, ledger::listed_origins(issue));
     *certificate.mutable_sources() = issue.sources();
@@ -230,23 +230,23 @@ v1::KeyRecord importing_office(const std::string& party, const std::string& offi
 
 void add_trade_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
                         std::vector<EventWarning>& warnings) {
-  const ResolvedEvent resolved = resolve_numbers_in(state, event, signer.party);
+  const facts::ResolvedEvent resolved = facts::resolve_numbers_in(state, event, signer.party);
   for (const auto& [number, ids] : resolved.ambiguous)
     warnings.push_back({"ambiguous",
                         {{"number", number}, {"ids", absl::StrJoin(ids, ", ")}},
-                        ambiguous_number_message(number, ids).text()});
+                        facts::ambiguous_number_message(number, ids).text()});
 
   if (v1::StatsTrade report; event.other().UnpackTo(&report)) warn_before_report(state, report, signer.party, warnings);
 
   if (const auto draft = amendment_draft(state, event))
-    warn_before_correction(state, RulesView(state, signer.ledger_time).context(), *draft, warnings);
+    warn_before_correction(state, facts::RulesView(state, signer.ledger_time).context(), *draft, warnings);
 
   v1::CertificateRecordPrinted record;
   v1::CertificateAmendRecord amendment;
   const bool is_record = event.other().UnpackTo(&record);
   const bool is_amendment = event.other().UnpackTo(&amendment);
   if (!is_record && !is_amendment && !event.has_certificate_issue()) return;
-  RulesView rules(state, signer.ledger_time, importing_office(signer.party, record.body()));
+  facts::RulesView rules(state, signer.ledger_time, importing_office(signer.party, record.body()));
   ledger::Context& context = rules.context();
   context.event_name = event_name(event);
   if (event.has_certificate_issue()) warn_before_issue(state, context, event.certificate_issue(), warnings);

@@ -4,6 +4,7 @@
 #include <ranges>
 
 #include "node/ledger/certificate/dates.h"
+#include "node/ledger/certificate/receipt.h"
 #include "node/ledger/concat.h"
 #include "proto/base/civil_time.h"
 
@@ -30,8 +31,7 @@ const v1::Delivery* find_delivery(const v1::CertificateRecord& certificate, std:
 
 Result<std::int32_t> delivery_day(const Context& context, const v1::CertificateRecord& certificate, std::int32_t day,
                                   bool has_cause) {
-  const std::int32_t first =
-      certificate.receipt_day() != 0 ? certificate.receipt_day() : day_of(TimeMs{certificate.received_ms()});
+  const std::int32_t first = day_of_receipt(certificate);
   if (day != 0 && day < first)
     return fail(Reason::BAD_DATES, "receipt_day",
                 concat({"the date ", format_date(day), " is before the first delivery, on ", format_date(first)}),

@@ -13,6 +13,7 @@
 #include "node/ledger/stock/balances.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "proto/base/assert.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::ledger {
@@ -20,6 +21,10 @@ namespace kimberlite::ledger {
 bool is_confirmed(const v1::CertificateRecord& certificate) {
   return certificate.state() == v1::CERTIFICATE_STATE_CONFIRMED ||
          certificate.state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT;
+}
+
+std::int32_t day_of_receipt(const v1::CertificateRecord& certificate) {
+  return certificate.receipt_day() != 0 ? certificate.receipt_day() : day_of(TimeMs{certificate.received_ms()});
 }
 
 Result<void> require_receivable(const Context& context, const v1::CertificateRecord& certificate) {

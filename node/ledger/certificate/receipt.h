@@ -24,6 +24,8 @@ struct ReceivedFigures {
 
 /// Returns true if receipt of the goods is confirmed, whether the shipment was complete or not.
 bool is_confirmed(const v1::CertificateRecord& certificate);
+/// Returns the stated date of receipt, or else the day of its entry, or 0 if there is no receipt.
+std::int32_t day_of_receipt(const v1::CertificateRecord& certificate);
 /// Fails with NOT_SHIPPED before shipment, and with WRONG_STATE if the receipt is confirmed or the certificate's
 /// state does not allow the current event.
 Result<void> require_receivable(const Context& context, const v1::CertificateRecord& certificate);

@@ -4,6 +4,7 @@
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/ship.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/recording/events.h"
@@ -18,8 +19,7 @@ Result<void> check_printed_receipt_day(const Context& context, const v1::Certifi
                                        std::int32_t day) {
   const std::int32_t slack = context.network.parameters().issue_date_slack_days();
   // A replacement is issued after its goods have left, so the date of shipment is the bound.
-  const std::int32_t shipped =
-      certificate.ship_day() != 0 ? certificate.ship_day() : day_of(TimeMs{certificate.shipped_ms()});
+  const std::int32_t shipped = day_of_shipment(certificate);
   if (day >= shipped - slack && day <= today(context) + slack) return {};
   return fail(Reason::BAD_DATES, "receipt_day",
               concat({"the date of receipt must be between the shipment (", format_date(shipped),

@@ -1,7 +1,7 @@
 #include "node/office/people/key_status.h"
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
 #include "node/ledger/membership/signing_key.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/transaction.h"
@@ -11,7 +11,7 @@ namespace kimberlite::office {
 KeyStatus key_status(const StateReader& state, std::string_view participant, TimeMs now, std::string_view public_key) {
   const auto key = ledger::Transaction(state).find<v1::KeyRecord>(public_key);
   if (!key || key->party() != participant) return KeyStatus::kUnregistered;
-  guidance::RulesView rules(state, ledger::ledger_time(state, now));
+  facts::RulesView rules(state, ledger::ledger_time(state, now));
   const ledger::Context& context = rules.context();
   const auto in_force = ledger::key_in_force(context.transaction, PublicKey::from_bytes(key->public_key()).value(),
                                              participant, context.now, context.rules_version);

@@ -2,8 +2,8 @@
 
 #include <boost/json.hpp>
 
-#include "node/guidance/rules_view.h"
-#include "node/guidance/verdicts/published_contacts.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/verdicts/published_contacts.h"
 #include "node/ledger/rules.h"
 #include "node/office/activity/activity.h"
 
@@ -24,8 +24,8 @@ Result<Letterhead> stored_letterhead(Store& store, const std::string& office) {
 
 Result<Letterhead> letterhead_of(Session& session, const std::string& office) {
   TRY_ASSIGN(Letterhead letterhead, stored_letterhead(session.store, office));
-  guidance::RulesView rules(session.ledger, ledger::ledger_time(session.ledger, session.now));
-  if (const auto contact = guidance::find_contact(rules.context(), session.participant, office))
+  facts::RulesView rules(session.ledger, ledger::ledger_time(session.ledger, session.now));
+  if (const auto contact = facts::find_contact(rules.context(), session.participant, office))
     letterhead.name = contact->name();
   return letterhead;
 }

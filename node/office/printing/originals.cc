@@ -1,22 +1,18 @@
 #include "node/office/printing/originals.h"
 
 #include <algorithm>
-#include <array>
 #include <boost/json.hpp>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/verdicts/printed_certificate.h"
-#include "node/guidance/verdicts/revisions.h"
+#include "node/facts/phase.h"
+#include "node/facts/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/revisions.h"
 #include "node/ledger/rules.h"
 #include "node/office/activity/activity.h"
 #include "node/office/parties/certificate_names.h"
 
 namespace kimberlite::office {
 namespace {
-
-/// Goods that wait at their destination may still need the original of an amendment.
-constexpr std::array kStatesWithOriginal{v1::CERTIFICATE_STATE_ISSUED, v1::CERTIFICATE_STATE_SHIPPED,
-                                         v1::CERTIFICATE_STATE_ARRIVED, v1::CERTIFICATE_STATE_HELD};
 
 Result<v1::CertificateRecord> find_export_to_print(const Session& session, const std::string& number) {
   const auto found = find_certificate(session, number);
@@ -25,9 +21,11 @@ Result<v1::CertificateRecord> find_export_to_print(const Session& session, const
 }
 
 bool may_travel_on_original(const Session& session, const v1::CertificateRecord& certificate) {
-  if (std::ranges::count(kStatesWithOriginal, certificate.state()) == 0) return false;
+  // Goods that wait at their destination may still need the original of an amendment.
+  if (certificate.state() != v1::CERTIFICATE_STATE_ISSUED && !facts::is_in_phase(certificate, {facts::kUnderWay}))
+    return false;
   const TimeMs now = ledger::ledger_time(session.ledger, session.now);
-  return guidance::assess_certificate(session.ledger, now, certificate).concerns.find("expired") == nullptr;
+  return facts::assess_certificate(session.ledger, now, certificate).concerns.find("expired") == nullptr;
 }
 
 Result<void> check_original(const Session& session, const v1::CertificateRecord& certificate,
@@ -54,7 +52,7 @@ Result<PrintStatus> status_of_original(Session& session, const v1::CertificateRe
   TRY(session.store.for_each_row(
       "SELECT print, at_ms, revision, request_id FROM original_prints WHERE number = ? ORDER BY print",
       {certificate.number()}, [&](const tables::Statement& row) {
-        const bool is_current = row.number(2) == std::int64_t{guidance::printed_revision(certificate)};
+        const bool is_current = row.number(2) == std::int64_t{facts::printed_revision(certificate)};
         status.count = row.number(0);
         status.printed_at.push_back(TimeMs{row.number(1)});
         status.is_retry = is_current && row.text(3) == request_id;
@@ -82,7 +80,7 @@ Result<PrintStatus> record_print(Session& session, const PrintRequest& request) 
     return fail(Reason::UNAVAILABLE, "node",
                 "this node may be behind the network, so it cannot tell whether the certificate is still valid",
                 "Try again when the node is ready.");
-  if (request.revision != std::int64_t{guidance::printed_revision(certificate)})
+  if (request.revision != std::int64_t{facts::printed_revision(certificate)})
     return fail(Reason::WRONG_STATE, "revision", "only the current revision can be printed", "Reload the page.");
   if (status.is_retry) return status;
   if (status.needs_reason && request.reason.empty())

@@ -1,7 +1,7 @@
 // The people requests under /v1/office/.
 #include <utility>
 
-#include "node/guidance/rules_view.h"
+#include "node/facts/rules_view.h"
 #include "node/office/people/people_json.h"
 #include "node/office/people/person_changes.h"
 #include "node/office/people/recipients.h"
@@ -94,7 +94,7 @@ Response get_people(Session& session, const RequestFields& fields) {
   }
   return json::object{{"people", std::move(list)},
                       {"approval", roster.has_two_administrators ? "administrators" : "root"},
-                      {"has_administrator_rules", guidance::is_in_force(session.ledger, RulesFeature::kAdministrators)},
+                      {"has_administrator_rules", facts::is_in_force(session.ledger, RulesFeature::kAdministrators)},
                       {"sends_mail", false}};
 }
 

@@ -7,7 +7,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/access/reader.h"
-#include "node/guidance/concerns/assessor.h"
+#include "node/facts/concerns/assessor.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/transaction.h"
 #include "node/office/ownership.h"
@@ -40,29 +40,29 @@ Result<void> read_office_records(Node& node, const std::function<Result<void>(of
   return node.private_data().use_store(office::StoreKind::kOffice, /*is_write=*/false, read);
 }
 
-Result<std::vector<guidance::TraderMessage>> open_messages_about(Node& node, const std::string& number) {
+Result<std::vector<facts::TraderMessage>> open_messages_about(Node& node, const std::string& number) {
   std::vector<office::Remark> remarks;
   TRY(read_office_records(node, [&](office::Store& store) -> Result<void> {
     TRY_ASSIGN(remarks, office::open_discrepancies(store));
     return {};
   }));
-  std::vector<guidance::TraderMessage> messages;
+  std::vector<facts::TraderMessage> messages;
   for (const office::Remark& remark : remarks)
     if (remark.number == number) messages.push_back({remark.trader, remark.text, remark.at});
   return messages;
 }
 
-guidance::Concerns concerns_for_recipient(Node& node, const std::string& number, const std::string& trader) {
+facts::Concerns concerns_for_recipient(Node& node, const std::string& number, const std::string& trader) {
   const auto state = node.snapshot();
   const access::Reader reader{access::AccessScope::kOwnParcels, node.participant(), trader};
-  guidance::Audience audience;
+  facts::Audience audience;
   if (trader.empty())
     audience.messages = [&](const v1::CertificateRecord& record) { return open_messages_about(node, record.number()); };
   else if (node.genesis().genesis->log_readers() != v1::LOG_READERS_PUBLIC)
     audience.may_read = [&](const std::string& key) {
       return access::redacted_record(reader, key, state->get(key), &*state).has_value();
     };
-  return guidance::Assessor(*state, ledger::ledger_time(*state, state->tip().block_time_ms), audience).of_id(number);
+  return facts::Assessor(*state, ledger::ledger_time(*state, state->tip().block_time_ms), audience).of_id(number);
 }
 
 }  // namespace

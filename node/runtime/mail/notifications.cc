@@ -8,7 +8,7 @@
 #include <string_view>
 #include <utility>
 
-#include "node/guidance/concerns/title_line.h"
+#include "node/facts/concerns/title_line.h"
 #include "node/office/invitations.h"
 #include "node/office/texts.h"
 #include "proto/base/civil_time.h"
@@ -266,12 +266,11 @@ std::optional<Wording> wording_of(const LedgerNews& news) {
 }
 
 /// Returns a paragraph with a line for each concern, or "" if there is nothing to report.
-std::string concerns_paragraph(const guidance::Concerns& concerns) {
+std::string concerns_paragraph(const facts::Concerns& concerns) {
   if (concerns.list.empty() && concerns.missing.empty()) return "";
   std::string lines = concerns.list.empty() ? "" : "Open concerns (sign in for the details):\n";
-  for (const guidance::Concern& concern : concerns.list)
-    absl::StrAppend(&lines, "- ", guidance::title_line(concern), "\n");
-  if (const std::string unchecked = guidance::describe_unchecked(concerns); !unchecked.empty())
+  for (const facts::Concern& concern : concerns.list) absl::StrAppend(&lines, "- ", facts::title_line(concern), "\n");
+  if (const std::string unchecked = facts::describe_unchecked(concerns); !unchecked.empty())
     absl::StrAppend(&lines, unchecked, "\n");
   return lines + "\n";
 }
@@ -294,10 +293,9 @@ std::optional<Mail> compose(const Wording& wording, const office::Notice& facts,
                                       {"{token}", facts.token},
                                       {"{days}", std::to_string(office::kInvitationLifetimeMs / kDayMs)}});
   };
-  const guidance::Concerns concerns = facts.number.empty()
-                                          ? guidance::Concerns()
-                                          : concerns_of(facts.number, wording.is_for_office ? "" : company.trader);
-  const bool is_stopped = concerns.level() == guidance::ConcernLevel::kStop;
+  const facts::Concerns concerns =
+      facts.number.empty() ? facts::Concerns() : concerns_of(facts.number, wording.is_for_office ? "" : company.trader);
+  const bool is_stopped = concerns.level() == facts::ConcernLevel::kStop;
   std::string body = wording.is_for_office || name.empty() ? "" : filled("Dear {company},\n\n");
   if (is_stopped)
     absl::StrAppend(&body, "Do not release, confirm or re-export these goods.",

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "node/guidance/concerns/concern.h"
+#include "node/facts/concerns/concern.h"
 #include "node/office/records.h"
 #include "node/runtime/mail/message.h"
 #include "node/runtime/mail/state_changes.h"
@@ -60,7 +60,7 @@ struct LedgerNews {
 
 /// Returns the open concerns of a certificate as the trader with this pseudonym may see them, or as the office may if
 /// `trader` is empty.
-using ConcernLookup = std::function<guidance::Concerns(const std::string& number, const std::string& trader)>;
+using ConcernLookup = std::function<facts::Concerns(const std::string& number, const std::string& trader)>;
 
 /// Return nullopt if the recipient has no address or wants no mail, for an invitation if there is no site to link, for
 /// a company's own action, and for an importer before the goods are shipped.

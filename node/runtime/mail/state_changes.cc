@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <ranges>
 
-#include "node/guidance/concerns/certificate_steps.h"
+#include "node/facts/concerns/certificate_steps.h"
 #include "proto/base/encoding.h"
 #include "proto/messages/schema.h"
 
@@ -33,13 +33,13 @@ std::optional<StateChange> state_change_of(const v1::CertificateRecord& certific
   });
   if (line == newest_first.end() || !line->correction().empty() || !can_change_state(*line)) return std::nullopt;
   const v1::EventOption& event = *event_kind_named(action)->option;
-  const bool is_step = &*line == guidance::step_into_state(certificate);
+  const bool is_step = &*line == facts::step_into_state(certificate);
   const bool is_latest = is_step || std::none_of(newest_first.begin(), line, can_change_state);
   if (!is_latest && event.to_size() != 1) return std::nullopt;
   const v1::CertificateState state = is_latest ? certificate.state() : event.to(0);
   if (!can_enter(event, state)) return std::nullopt;
   StateChange change{state, kCertain, !is_latest, line->holder()};
-  if (guidance::may_follow(action, state)) change.certainty = is_step ? kLikely : kUnlikely;
+  if (facts::may_follow(action, state)) change.certainty = is_step ? kLikely : kUnlikely;
   return change;
 }
 

@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 
+#include "node/facts/phase.h"
 #include "node/tables/custody/trade_tables.h"
 #include "proto/base/decimal.h"
 
@@ -61,7 +62,7 @@ bool shows_figure(const QueryResult& result, std::string_view column) {
 bool shows_ended_certificate(const QueryResult& result) {
   const std::ptrdiff_t place = place_in_result(result, "state");
   return result_has(result, "state") && std::ranges::any_of(result.rows, [&](const auto& row) {
-           return row[place].text == "voided" || row[place].text == "expired" || row[place].text == "returned";
+           return facts::is_in_phase(row[place].text, {facts::kUnused, facts::kReturned});
          });
 }
 

@@ -14,7 +14,7 @@ CREATE INDEX certificates_in_dispute ON certificates (key) WHERE dispute_at IS N
 -- more than the network's tolerance, as in ledger::WeightTolerance. Seals that are marked as unreported are no finding.
 --
 -- This view only finds the rows for tasks and anomalies. What a report means for the goods is decided in
--- node/guidance/concerns/.
+-- node/facts/concerns/.
 CREATE VIEW importer_reports AS
 SELECT *, abs(reported - declared) * 10000 > max(declared * tolerance, least * 10000) AS off_declared,
        abs(reported - confirmed) * 10000 > max(confirmed * tolerance, least * 10000) AS off_confirmed,

@@ -20,10 +20,10 @@ FeedDuty shipping_duty(const std::string& number, std::int64_t second) {
 FeedPage feed_page(const std::string& parameters, std::vector<FeedDuty> duties, const std::string& genesis = "one") {
   return atom_feed({"network", sha256(genesis), TimeMs{1000}}, tables::parse_query("today?" + parameters).value(),
                    std::move(duties), [](const std::string& id) {
-                     guidance::Concerns concerns;
+                     facts::Concerns concerns;
                      if (id == "BW-0000002")
                        concerns.list.push_back(
-                           {.kind = guidance::concern_kind("presented_twice"), .level = guidance::ConcernLevel::kStop});
+                           {.kind = facts::concern_kind("presented_twice"), .level = facts::ConcernLevel::kStop});
                      return concerns;
                    });
 }

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
+#include "node/facts/state_view.h"
 #include "node/guidance/corrections/filled_price.h"
 #include "node/guidance/encryption.h"
-#include "node/guidance/state_view.h"
 #include "node/guidance/warnings/price_warnings.h"
 #include "proto/confidential/prices.h"
 #include "tests/unit/confidential/confidential_world.h"
@@ -188,14 +188,14 @@ TEST_F(CorrectedValues, AFalseNodeCannotPutAnotherPriceIntoAReceipt) {
   export_to({"EC", "EC"});
   const Keyring keyring = keyring_of({"EC"}, world_chain_id());
   int proofs = 0;
-  const guidance::StateView proven([&](std::string_view key) {
+  const facts::StateView proven([&](std::string_view key) {
     ++proofs;
     return world_.state().get(key);
   });
   const auto passes = [&](const std::string& number, const v1::ConfidentialValue& value, std::int64_t cents) {
     v1::CertificateRecord record;
     *record.mutable_declared_value() = value;
-    const guidance::StateView stated([&](std::string_view) { return record.SerializeAsString(); });
+    const facts::StateView stated([&](std::string_view) { return record.SerializeAsString(); });
     v1::Event receipt;
     receipt.mutable_receipt_confirm()->set_number(number);
     receipt.mutable_receipt_confirm()->set_value_cents(cents);

@@ -5,11 +5,11 @@
 #include <string>
 
 #include "node/access/reader.h"
-#include "node/guidance/concerns/advice.h"
-#include "node/guidance/concerns/certificate_steps.h"
-#include "node/guidance/concerns/proven_records.h"
-#include "node/guidance/concerns/related_records.h"
-#include "node/guidance/corrections/changes.h"
+#include "node/facts/concerns/certificate_steps.h"
+#include "node/facts/concerns/proven_records.h"
+#include "node/facts/concerns/related_records.h"
+#include "node/facts/corrected_fields.h"
+#include "node/guidance/advice.h"
 #include "proto/base/encoding.h"
 #include "proto/messages/strict.h"
 #include "tests/unit/custody/custody_ledger.h"
@@ -47,9 +47,9 @@ class CorrectedChainTest : public CustodyLedgerTest {
     by("EC", test::reexport(world_, "EC-0000002", "AE", {{"IN-0000001", 700}}, "AO"));
   }
 
-  static Lines codes_in(const guidance::Concerns& concerns) {
+  static Lines codes_in(const facts::Concerns& concerns) {
     Lines codes;
-    for (const guidance::Concern& one : concerns.list)
+    for (const facts::Concern& one : concerns.list)
       codes.push_back(std::string(level_name(one.level)) + " " + std::string(one.code()) +
                       (one.source.empty() ? "" : " from " + one.source));
     if (!concerns.missing.empty()) codes.emplace_back("not checked");
@@ -64,16 +64,16 @@ class CorrectedChainTest : public CustodyLedgerTest {
     const auto may_prove = [&](const std::string& key, const auto& value) {
       return access::may_read_record(reader, key, value, &world_.state()).has_value();
     };
-    for (const std::string& key : guidance::related_to_certificate(world_.state(), world_.now(), proven.key, may_prove))
+    for (const std::string& key : facts::related_to_certificate(world_.state(), world_.now(), proven.key, may_prove))
       proven.related[key] = world_.state().get(key);
     return proven;
   }
   static Lines codes_in(const ProvenState& proven) {
-    return codes_in(guidance::assess_proof(proven, false).value().concerns);
+    return codes_in(facts::assess_proof(proven, false).value().concerns);
   }
   /// Also expects that a proof shows the same as the node.
   [[nodiscard]] Lines concerns_of(const std::string& number) const {
-    Lines codes = codes_in(guidance::Assessor(world_.state(), world_.now()).of_id(number));
+    Lines codes = codes_in(facts::Assessor(world_.state(), world_.now()).of_id(number));
     EXPECT_EQ(codes_in(proof_of(number)), codes);
     return codes;
   }
@@ -112,7 +112,7 @@ TEST_F(CorrectedChainTest, ALaterCorrectionDoesNotHideAnUndoneSeizure) {
 
 TEST_F(CorrectedChainTest, TooManyCorrectionsAreNeverCalledChecked) {
   ship();
-  for (std::size_t count = 0; count <= guidance::kAppliedCorrectionsMax; ++count)
+  for (std::size_t count = 0; count <= facts::kAppliedCorrectionsMax; ++count)
     amend("BW", kNumber, {{"parcels", 7 + count}});
   EXPECT_THAT(concerns_of(kNumber), ElementsAre("note corrected", "not checked"));
   EXPECT_EQ(lines("custody_corrections?number=BW-0000001", {"correction"}).back(), "BW-0000001-C51");
@@ -208,7 +208,7 @@ TEST_F(CorrectedChainTest, ATradersProofLacksTheCorrectionWithAnotherTradersPric
 TEST_F(CorrectedChainTest, OnlyACancellationLeadsIntoAState) {
   const auto step = [&] {
     const v1::CertificateRecord certificate = world_.state().certificate(kNumber);
-    return guidance::step_into_state(certificate)->event();
+    return facts::step_into_state(certificate)->event();
   };
   ship();
   by("BW", test::cancel_shipment(world_, kNumber));

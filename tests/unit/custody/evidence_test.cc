@@ -9,7 +9,7 @@
 #include "cli/run.h"
 #include "kimberlite/v1/controls.pb.h"
 #include "node/custody/chain_rows.h"
-#include "node/guidance/concerns/related_records.h"
+#include "node/facts/concerns/related_records.h"
 #include "proto/messages/strict.h"
 #include "tests/unit/custody/custody_ledger.h"
 #include "tests/unit/custody/sample_evidence.h"
@@ -49,7 +49,7 @@ class EvidenceTest : public CustodyLedgerTest {
   [[nodiscard]] v1::CustodyEvidence with_related(v1::CustodyEvidence evidence) const {
     Lines keys = keys_of(evidence);
     keys.push_back(evidence.certificate().key());
-    std::set<std::string> related = guidance::related_to_chain(world_.state(), world_.now(), keys);
+    std::set<std::string> related = facts::related_to_chain(world_.state(), world_.now(), keys);
     related.insert("clock");
     for (const std::string& key : related)
       *evidence.mutable_certificate()->add_related() = test::make_proven_record(state(), key);

@@ -4,15 +4,15 @@
 #include <gtest/gtest.h>
 
 #include "node/access/reader.h"
-#include "node/guidance/concerns/proven_records.h"
-#include "node/guidance/concerns/related_records.h"
+#include "node/facts/concerns/proven_records.h"
+#include "node/facts/concerns/related_records.h"
 #include "proto/messages/strict.h"
 #include "tests/unit/custody/custody_ledger.h"
 
 namespace kimberlite::tables {
 namespace {
 
-using guidance::Facts;
+using facts::Facts;
 using testing::Contains;
 using testing::ElementsAre;
 
@@ -28,12 +28,12 @@ class ProvenConcernsTest : public CustodyLedgerTest {
     const auto may_prove = [&](const std::string& key, const std::optional<std::string>& value) {
       return access::may_read_record(reader, key, value).has_value();
     };
-    for (const std::string& key : guidance::related_to_certificate(world_.state(), world_.now(), proven.key, may_prove))
+    for (const std::string& key : facts::related_to_certificate(world_.state(), world_.now(), proven.key, may_prove))
       proven.related[key] = world_.state().get(key);
     return proven;
   }
-  static guidance::CertificateAssessment assessed(const ProvenState& proven, bool is_replay = false) {
-    return guidance::assess_proof(proven, is_replay).value();
+  static facts::CertificateAssessment assessed(const ProvenState& proven, bool is_replay = false) {
+    return facts::assess_proof(proven, is_replay).value();
   }
   template <typename Record>
   static ProvenState with_forged(ProvenState proven, const std::string& key, const auto& forge) {
@@ -124,7 +124,7 @@ TEST_F(ProvenConcernsTest, RecordsThatTheRulesCannotWriteAreNotChecked) {
 
   ProvenState unknown_state = whole;
   unknown_state.value = forged[2].related.at("certificate/BW-0000001");
-  EXPECT_FALSE(guidance::assess_proof(unknown_state, false));
+  EXPECT_FALSE(facts::assess_proof(unknown_state, false));
 }
 
 TEST_F(ProvenConcernsTest, AReexportWithTheMostSourcesIsFullyChecked) {

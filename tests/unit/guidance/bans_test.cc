@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "node/guidance/concerns/advice.h"
+#include "node/guidance/advice.h"
 #include "proto/base/civil_time.h"
 #include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/ledger.h"
@@ -52,10 +52,10 @@ TEST_F(BanAdvice, ADateThatCrossesTheStartOfABanGetsAWarning) {
   EXPECT_TRUE(warns(redated(0), "redated_into_ban"));
   test::accept(world, test::office_key("BW"), redated(0));
   const v1::Event receipt = test::with(test::confirm(test::kNumber, "EC"), {{"ban_exception", "air waybill"}});
-  EXPECT_EQ(advice(world, receipt).concerns.level(), ConcernLevel::kStop);
+  EXPECT_EQ(advice(world, receipt).concerns.level(), facts::ConcernLevel::kStop);
   test::accept(world, test::office_key("BW"), redated(4));
-  EXPECT_EQ(advice(world, test::confirm(test::kNumber, "EC")).concerns.level(), ConcernLevel::kStop);
-  EXPECT_NE(advice(world, receipt).concerns.level(), ConcernLevel::kStop);
+  EXPECT_EQ(advice(world, test::confirm(test::kNumber, "EC")).concerns.level(), facts::ConcernLevel::kStop);
+  EXPECT_NE(advice(world, receipt).concerns.level(), facts::ConcernLevel::kStop);
   EXPECT_TRUE(warns(receipt, "shipped_before_ban"));
 }
 
@@ -116,7 +116,7 @@ TEST_F(BanAdvice, ABackdatedBanRaisesNoConcernAboutAReceipt) {
   test::World world = test::new_world(5);
   test::certificate_in(world, v1::CERTIFICATE_STATE_CONFIRMED);
   warned(world, test::with(kImpose, {{"start_day", day_of(world.now()) - 30}}));
-  EXPECT_TRUE(Assessor(world.state(), world.now()).of_id(test::kNumber).list.empty());
+  EXPECT_TRUE(facts::Assessor(world.state(), world.now()).of_id(test::kNumber).list.empty());
 }
 
 }  // namespace

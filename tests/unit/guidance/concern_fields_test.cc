@@ -17,7 +17,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/measures.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/concerns/assessor.h"
+#include "node/facts/concerns/assessor.h"
 #include "proto/text/record_json.h"
 #include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/ledger.h"
@@ -215,10 +215,11 @@ std::vector<std::string> concerns_without(const test::World& world, const Filter
     clear_fields(*record, is_cleared);
     state.put(key, *record);
   }
-  Assessor assessor(state, world.now());
+  facts::Assessor assessor(state, world.now());
   std::vector<std::string> lines;
-  const auto add = [&](const Concerns& concerns) {
-    for (const Concern& concern : concerns.list) lines.push_back(boost::json::serialize(to_json(concern)));
+  const auto add = [&](const facts::Concerns& concerns) {
+    for (const facts::Concern& concern : concerns.list)
+      lines.push_back(boost::json::serialize(facts::to_json(concern)));
   };
   for (const v1::CertificateRecord& certificate : state.certificates()) add(assessor.of(certificate));
   for (const v1::LotRecord& lot : state.lots()) add(assessor.of(lot));

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "kimberlite/v1/corrections.pb.h"
-#include "node/guidance/concerns/advice.h"
-#include "node/guidance/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/printed_certificate.h"
+#include "node/guidance/advice.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::guidance {
@@ -20,10 +20,10 @@ using test::kNumber;
 using test::office_key;
 using ConcernCodes = std::vector<std::string>;
 
-ConcernCodes concern_codes(const Concerns& concerns) {
+ConcernCodes concern_codes(const facts::Concerns& concerns) {
   ConcernCodes codes;
-  for (const Concern& concern : concerns.list)
-    codes.push_back(std::string(level_name(concern.level)) + " " + std::string(concern.code()) +
+  for (const facts::Concern& concern : concerns.list)
+    codes.push_back(std::string(facts::level_name(concern.level)) + " " + std::string(concern.code()) +
                     (concern.source.empty() ? "" : " from " + concern.source) +
                     (concern.is_withheld ? " withheld" : ""));
   return codes;
@@ -39,9 +39,10 @@ Advice advice_for(const test::World& world, const std::string& party, const test
                 event.event);
 }
 
-CertificateAssessment assessment_for(const test::World& world, const std::string& number, Audience audience = {}) {
-  return assess_printed_certificate(world.state(), world.now(),
-                                    {.number = number, .stated_centicarats = {}, .audience = std::move(audience)});
+facts::CertificateAssessment assessment_for(const test::World& world, const std::string& number,
+                                            facts::Audience audience = {}) {
+  return facts::assess_printed_certificate(
+      world.state(), world.now(), {.number = number, .stated_centicarats = {}, .audience = std::move(audience)});
 }
 
 std::string source_file(const std::string& path) {
@@ -53,7 +54,7 @@ std::string source_file(const std::string& path) {
 TEST(Concerns, EveryKindIsInTheManualAndInTheAgreementTest) {
   const std::string manual = source_file("deploy/manual/concepts/concerns.md");
   const std::string histories = source_file("tests/data/concerns.json");
-  for (const ConcernKind& kind : concern_kinds()) {
+  for (const facts::ConcernKind& kind : facts::concern_kinds()) {
     const std::string code(kind.code);
     EXPECT_TRUE(manual.contains("| `" + code + "` |")) << code;
     // No history causes this kind, which stands in for a record that the reader lacks.
@@ -128,46 +129,48 @@ TEST(Concerns, ACorrectionDoesNotShowTheStopThatItCures) {
 TEST(Concerns, AnOutsiderCannotTellAPrivateConcernFromNone) {
   test::World world = test::new_world(4);
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
-  const Audience outsider{.may_read = [](const std::string&) { return false; }};
-  const CertificateAssessment clean = assessment_for(world, kNumber, outsider);
+  const facts::Audience outsider{.may_read = [](const std::string&) { return false; }};
+  const facts::CertificateAssessment clean = assessment_for(world, kNumber, outsider);
   EXPECT_EQ(clean.headline(), v1::PAPER_VERDICT_GENUINE);
 
   accept(world, test::trader("EC"), test::with(test::acknowledge(kNumber), {{"seals_intact", false}}));
   EXPECT_EQ(assessment_for(world, kNumber).headline(), v1::PAPER_VERDICT_CONCERNS);
-  const CertificateAssessment reported = assessment_for(world, kNumber, outsider);
+  const facts::CertificateAssessment reported = assessment_for(world, kNumber, outsider);
   EXPECT_EQ(reported.headline(), clean.headline());
-  EXPECT_EQ(concern_lines(reported.concerns), concern_lines(clean.concerns));
+  EXPECT_EQ(facts::concern_lines(reported.concerns), facts::concern_lines(clean.concerns));
 
   report_duplicate_of(world, kNumber);
-  const CertificateAssessment stopped = assessment_for(world, kNumber, outsider);
+  const facts::CertificateAssessment stopped = assessment_for(world, kNumber, outsider);
   EXPECT_EQ(stopped.verdict, v1::PAPER_VERDICT_SECOND_PAPER);
-  EXPECT_EQ(boost::json::serialize(to_json(stopped.concerns.list.at(0))),
+  EXPECT_EQ(boost::json::serialize(facts::to_json(stopped.concerns.list.at(0))),
             R"({"code":"duplicate_reported","level":"stop","title":"Duplicate reported","text":"Duplicate reported.",)"
             R"("values":{},"withheld":true})");
 }
 
 TEST(Concerns, RecordsThatAreNotAtHandAreNamed) {
   struct NoRecords : StateReader {
-    [[nodiscard]] std::optional<std::string> get(std::string_view /*key*/) const override { throw RecordUnavailable{}; }
+    [[nodiscard]] std::optional<std::string> get(std::string_view /*key*/) const override {
+      throw facts::RecordUnavailable{};
+    }
   };
   test::World world = test::new_world(4);
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const auto assess_alone = [&] {
-    return assess_certificate(NoRecords(), world.now(), world.state().certificate(kNumber));
+    return facts::assess_certificate(NoRecords(), world.now(), world.state().certificate(kNumber));
   };
   EXPECT_EQ(assess_alone().headline(), v1::PAPER_VERDICT_PARTLY_CHECKED);
-  EXPECT_EQ(describe_unchecked(assess_alone().concerns),
+  EXPECT_EQ(facts::describe_unchecked(assess_alone().concerns),
             "Not checked: incident reports; measures, bans and closed areas.");
   report_duplicate_of(world, kNumber);
   EXPECT_EQ(assess_alone().verdict, v1::PAPER_VERDICT_VALID);
   EXPECT_EQ(concern_codes(assess_alone().concerns), ConcernCodes{"check duplicate_unverified"});
-  CertificateAssessment told_by_node = assess_alone();
+  facts::CertificateAssessment told_by_node = assess_alone();
   told_by_node.concerns = assessment_for(world, kNumber).concerns;
-  derive_verdict_from_concerns(world.state().certificate(kNumber), told_by_node);
+  facts::derive_verdict_from_concerns(world.state().certificate(kNumber), told_by_node);
   EXPECT_EQ(told_by_node.verdict, v1::PAPER_VERDICT_SECOND_PAPER);
 
-  const Audience failing{.messages = [](const auto&) { return fail(Reason::UNAVAILABLE, "office", "locked"); }};
-  EXPECT_EQ(assessment_for(world, kNumber, failing).concerns.missing, std::set{Facts::kMessages});
+  const facts::Audience failing{.messages = [](const auto&) { return fail(Reason::UNAVAILABLE, "office", "locked"); }};
+  EXPECT_EQ(assessment_for(world, kNumber, failing).concerns.missing, std::set{facts::Facts::kMessages});
 }
 
 TEST(Concerns, GoodsOnTheirWayBackShowWhyTheyWereRefused) {
@@ -195,15 +198,16 @@ TEST(Concerns, AHoldAfterATradersReportNamesTheImporterAsTheOneToAsk) {
   test::World world = test::new_world(4);
   accept(world, office_key("BW"), test::production(world, kNumber, "IN"), test::ship(kNumber));
   accept(world, test::trader("IN"), test::acknowledge(kNumber, test::kWeight / 2));
-  const CertificateAssessment held = assessment_for(world, kNumber);
-  EXPECT_EQ(fill_placeholders(verdict_texts(held.verdict).order(), held), "Keep the goods, and ask IN.");
+  const facts::CertificateAssessment held = assessment_for(world, kNumber);
+  EXPECT_EQ(facts::fill_placeholders(facts::verdict_texts(held.verdict).order(), held), "Keep the goods, and ask IN.");
 }
 
 TEST(Concerns, BracesInAUsersTextStayText) {
   test::World world = test::new_world(4);
   test::certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   report_duplicate_of(world, kNumber, "{reporter} {cause}");
-  EXPECT_TRUE(describe(assessment_for(world, kNumber).concerns.list.at(0)).ends_with("Report: {reporter} {cause}"));
+  EXPECT_TRUE(
+      facts::describe(assessment_for(world, kNumber).concerns.list.at(0)).ends_with("Report: {reporter} {cause}"));
 }
 
 TEST(Concerns, ARestrictedOriginIsFoundThroughOldMixedGoods) {

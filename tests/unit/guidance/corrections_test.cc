@@ -5,8 +5,8 @@
 #include <boost/json.hpp>
 #include <string>
 
+#include "node/facts/corrected_fields.h"
 #include "node/guidance/completion.h"
-#include "node/guidance/corrections/changes.h"
 #include "node/guidance/corrections/defaults.h"
 #include "node/guidance/corrections/offers.h"
 #include "node/guidance/corrections/review.h"
@@ -34,7 +34,7 @@ class GuidedCorrection : public testing::Test {
     accept(world_, office_key(party), event);
     const auto correction = latest_correction(world_, text_at(event_to_json(event), "number"));
     std::string text;
-    for (const FieldChange& change : changes_between(correction.before(), correction.after()))
+    for (const facts::FieldChange& change : facts::changes_between(correction.before(), correction.after()))
       text += change.field + change.of + "=" + change.after + " ";
     return text;
   }

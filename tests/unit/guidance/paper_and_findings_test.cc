@@ -10,13 +10,13 @@
 #include <vector>
 
 #include "kimberlite/v1/stock.pb.h"
+#include "node/facts/concerns/assessor.h"
+#include "node/facts/verdicts/certificate_ids.h"
+#include "node/facts/verdicts/printed_certificate.h"
 #include "node/guidance/actions.h"
-#include "node/guidance/concerns/assessor.h"
 #include "node/guidance/on_ledger.h"
 #include "node/guidance/rows/write_off_lines.h"
 #include "node/guidance/seals.h"
-#include "node/guidance/verdicts/certificate_ids.h"
-#include "node/guidance/verdicts/printed_certificate.h"
 #include "node/guidance/warnings/warnings.h"
 #include "proto/messages/event.h"
 #include "tests/unit/rules_4/partial_world.h"
@@ -51,15 +51,17 @@ class PaperAndFindings : public testing::TestWithParam<std::uint32_t> {
   }
   [[nodiscard]] Names concern_codes() const {
     Names all;
-    const Concerns found = Assessor(world_.state(), world_.now()).of_id(kNumber);
-    for (const Concern& concern : found.list) all.emplace_back(concern.kind->code);
+    const facts::Concerns found = facts::Assessor(world_.state(), world_.now()).of_id(kNumber);
+    for (const facts::Concern& concern : found.list) all.emplace_back(concern.kind->code);
     return all;
   }
   [[nodiscard]] v1::Event resolved(const v1::Event& event) const {
-    return resolve_numbers_in(world_.state(), event, "EC").event;
+    return facts::resolve_numbers_in(world_.state(), event, "EC").event;
   }
   [[nodiscard]] std::string checked_id(const std::string& number) const {
-    return find_checked_certificate(world_.state(), number, std::nullopt).value_or(v1::CertificateRecord()).number();
+    return facts::find_checked_certificate(world_.state(), number, std::nullopt)
+        .value_or(v1::CertificateRecord())
+        .number();
   }
 
   World world_ = ledger::world_under(GetParam(), ledger::add_unconnected_participants);
@@ -105,8 +107,9 @@ TEST_P(PaperAndFindings, ARecordIsFoundAfterItsPrefixChangedItsDigits) {
   prefix.mutable_holders(0)->set_to_ms(world_.now().value);
   *prefix.add_holders() = longer;
   state.put("prefix/AO", prefix);
-  EXPECT_EQ(spelling_to_record(state, "AO-0000124"), is_version_5() ? "AO-00000124" : "AO-0000124");
-  EXPECT_THAT(resolve_number(state, "AO-00000123", ""), ElementsAre(is_version_5() ? "AO-0000123-EC" : "AO-00000123"));
+  EXPECT_EQ(facts::spelling_to_record(state, "AO-0000124"), is_version_5() ? "AO-00000124" : "AO-0000124");
+  EXPECT_THAT(facts::resolve_number(state, "AO-00000123", ""),
+              ElementsAre(is_version_5() ? "AO-0000123-EC" : "AO-00000123"));
 }
 
 TEST_P(PaperAndFindings, AHundredthOfACaratIsNoDiscrepancy) {
@@ -125,7 +128,7 @@ TEST_P(PaperAndFindings, AnExporterClosesAloneOnlyIfTheImporterIsNotConnected) {
   ASSERT_EQ(offers("BW", "cert.close"), is_version_5());
   if (!is_version_5()) return;
   accept(world_, office_key("BW"), with(R"({"action":"cert.close","cause":"no answer"})", {{"number", kNumber}}));
-  EXPECT_EQ(describe_state(world_.state().certificate(kNumber)).party, "BW");
+  EXPECT_EQ(facts::describe_state(world_.state().certificate(kNumber)).party, "BW");
 }
 
 TEST(WriteOffWarnings, SayIfTheEarlierOnesAreUnreadable) {
@@ -166,7 +169,9 @@ TEST_P(PaperAndFindings, ALaterDeliveryContradictsNeitherTheReportNorTheReceipt)
   export_to("EC");
   accept(world_, trader("EC"), acknowledge(kNumber, kWeight / 2));
   accept(world_, office_key("EC"), ledger::confirm_alone(kNumber, "EC", kWeight / 2));
-  const auto day = [&] { return fill_placeholders("{day}", describe_state(world_.state().certificate(kNumber))); };
+  const auto day = [&] {
+    return facts::fill_placeholders("{day}", facts::describe_state(world_.state().certificate(kNumber)));
+  };
   const std::string first_day = day();
   world_.advance_days(5);
   EXPECT_THAT(
@@ -198,7 +203,7 @@ TEST_P(PaperAndFindings, TheStateNamesTheStatedDayOfEachStep) {
     certificate.set_issue_day(1);
     certificate.set_ship_day(2);
     certificate.set_receipt_day(3);
-    return fill_placeholders("{day}", describe_state(certificate));
+    return facts::fill_placeholders("{day}", facts::describe_state(certificate));
   };
   accept(world_, office_key("BW"), production(world_.today(), kNumber, "AO", kWeight, 100));
   EXPECT_EQ(text(), "1970-01-02");
@@ -215,10 +220,10 @@ TEST_P(PaperAndFindings, NeitherAReleaseNorAnApprovalIsTakenForAnEarlierStep) {
   accept(world_, office_key("EC"), release(kNumber));
   v1::CertificateRecord certificate = world_.state().certificate(kNumber);
   certificate.mutable_history(2)->set_at_ms(1);
-  EXPECT_EQ(describe_state(certificate).at.value, 1);
+  EXPECT_EQ(facts::describe_state(certificate).at.value, 1);
   certificate.set_state(v1::CERTIFICATE_STATE_ISSUED);
   certificate.mutable_history(2)->set_event("cert.coapprove");
-  EXPECT_EQ(describe_state(certificate).party, "BW");
+  EXPECT_EQ(facts::describe_state(certificate).party, "BW");
 }
 
 TEST_P(PaperAndFindings, ARequiredExportNotePrecedesTheShipment) {

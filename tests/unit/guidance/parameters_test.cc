@@ -1,6 +1,6 @@
 // Tests the lookup of parameters after motions changed them. tests/cluster/submitting/guidance_test.cc checks that all
 // clients use it.
-#include "node/guidance/parameters.h"
+#include "node/facts/parameters.h"
 
 #include <gtest/gtest.h>
 
@@ -23,7 +23,9 @@ TEST(ParametersInForce, ChangeAtTheTimeSetByTheMotion) {
   for (const ParameterRange& range : parameter_ranges()) {
     if (parameter_since(range.name) > ledger::newest_supported_rules_version()) continue;
     test::World world(genesis);
-    const auto value_at = [&](TimeMs time) { return parameter(parameters_in_force(world.state(), time), range.name); };
+    const auto value_at = [&](TimeMs time) {
+      return parameter(facts::parameters_in_force(world.state(), time), range.name);
+    };
     const std::int64_t before = value_at(world.now());
     const std::int64_t after = before == range.minimum ? range.minimum + 1 : range.minimum;
     const TimeMs from{world.now().value + 200 * kDayMs};
@@ -43,7 +45,7 @@ TEST(ParametersInForce, ChangeAtTheTimeSetByTheMotion) {
 
 TEST(ReceiptPolicyInForce, IsTheParticipantsNewest) {
   test::World world = test::new_world();
-  const auto policy = [&] { return receipt_policy_in_force(world.state(), "IN", world.now()); };
+  const auto policy = [&] { return facts::receipt_policy_in_force(world.state(), "IN", world.now()); };
   const v1::ReceiptPolicy before = policy();
   const v1::ReceiptPolicy after = before == v1::RECEIPT_POLICY_AUTHORITY_ONLY
                                       ? v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY

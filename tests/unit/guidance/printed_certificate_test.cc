@@ -1,5 +1,5 @@
 // Tests the verdict on a printed certificate in every state. The most severe finding determines the verdict.
-#include "node/guidance/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/printed_certificate.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "node/guidance/verdicts/weight_history.h"
+#include "node/facts/verdicts/weight_history.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/ledger.h"
@@ -18,16 +18,16 @@ namespace {
 using namespace test;
 using ledger::newest_supported_rules_version;
 
-CertificateAssessment assess(const World& world, const std::string& number, std::optional<std::int64_t> stated = {},
-                             bool is_state_current = true) {
-  return assess_printed_certificate(
+facts::CertificateAssessment assess(const World& world, const std::string& number,
+                                    std::optional<std::int64_t> stated = {}, bool is_state_current = true) {
+  return facts::assess_printed_certificate(
       world.state(), world.now(),
       {.number = number, .stated_centicarats = stated, .is_state_current = is_state_current});
 }
 
-std::string full_text(const CertificateAssessment& assessment) {
-  return fill_placeholders(assessment.text, assessment) + " " +
-         fill_placeholders(verdict_texts(assessment.verdict).order(), assessment);
+std::string full_text(const facts::CertificateAssessment& assessment) {
+  return facts::fill_placeholders(assessment.text, assessment) + " " +
+         facts::fill_placeholders(facts::verdict_texts(assessment.verdict).order(), assessment);
 }
 
 /// Corrects the weight of held goods, with the importer's signature if the rules need it.
@@ -43,7 +43,7 @@ TEST(PrintedCertificates, HasTheSchemasVerdictForItsState) {
     SCOPED_TRACE(v1::CertificateState_Name(state));
     World world(small_genesis(newest_supported_rules_version()));
     const std::string number = certificate_in(world, state);
-    const CertificateAssessment assessment = assess(world, number);
+    const facts::CertificateAssessment assessment = assess(world, number);
     const auto& meaning =
         v1::CertificateState_descriptor()->FindValueByNumber(state)->options().GetExtension(v1::means);
     EXPECT_EQ(assessment.verdict, meaning.verdict());
@@ -51,7 +51,7 @@ TEST(PrintedCertificates, HasTheSchemasVerdictForItsState) {
     EXPECT_EQ(full_text(assessment).find('{'), std::string::npos) << full_text(assessment);
     EXPECT_EQ(full_text(assessment).find("  "), std::string::npos)
         << "a placeholder is empty: " << full_text(assessment);
-    EXPECT_EQ(assess_certificate(world.state(), world.now(), world.state().certificate(number)).verdict,
+    EXPECT_EQ(facts::assess_certificate(world.state(), world.now(), world.state().certificate(number)).verdict,
               assessment.verdict);
     verdicts.insert(assessment.verdict);
   }
@@ -75,7 +75,7 @@ TEST(PrintedCertificates, NamesSignerAndTimeOfTheStateChange) {
   world.advance_days(3);
   // A correction does not change the state, so the verdict must still name the importer's hold.
   correct_held(world, number, kWeight + 5);
-  const CertificateAssessment assessment = assess(world, number);
+  const facts::CertificateAssessment assessment = assess(world, number);
   EXPECT_EQ(assessment.verdict, v1::PAPER_VERDICT_HELD);
   EXPECT_EQ(assessment.party, "EC");
   EXPECT_EQ(assessment.signer, std::string("EC-AUTHORITY"));
@@ -108,9 +108,10 @@ class LoggedWorld {
 
   [[nodiscard]] v1::PaperVerdict verdict(const std::string& number, std::int64_t stated) const {
     const auto lookup = [this](const Digest& id) -> Result<v1::Envelope> { return log_.at(id); };
-    const auto earlier = weight_history(world.state().certificate(number), lookup).value();
-    const PrintedCertificate printed{.number = number, .stated_centicarats = stated, .earlier_centicarats = earlier};
-    return assess_printed_certificate(world.state(), world.now(), printed).verdict;
+    const auto earlier = facts::weight_history(world.state().certificate(number), lookup).value();
+    const facts::PrintedCertificate printed{
+        .number = number, .stated_centicarats = stated, .earlier_centicarats = earlier};
+    return facts::assess_printed_certificate(world.state(), world.now(), printed).verdict;
   }
 
   World world;
@@ -195,7 +196,7 @@ TEST(PrintedCertificates, AnAnsweredDuplicateIsAmberAndHidesNoWorseVerdict) {
       continue;
     }
     EXPECT_EQ(assess(world, number).verdict, v1::PAPER_VERDICT_DUPLICATE_ANSWERED);
-    EXPECT_EQ(verdict_texts(v1::PAPER_VERDICT_DUPLICATE_ANSWERED).colour(), v1::VerdictOption::AMBER);
+    EXPECT_EQ(facts::verdict_texts(v1::PAPER_VERDICT_DUPLICATE_ANSWERED).colour(), v1::VerdictOption::AMBER);
     EXPECT_EQ(assess(world, number, kWeight + 1).verdict, v1::PAPER_VERDICT_ALTERED);
     EXPECT_EQ(assess(world, number, {}, false).verdict, v1::PAPER_VERDICT_CANNOT_TELL);
     accept(world, office_key("EC"), confirm(number, "EC"));

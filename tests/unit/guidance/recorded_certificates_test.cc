@@ -7,14 +7,14 @@
 #include <string>
 #include <vector>
 
+#include "node/facts/verdicts/certificate_ids.h"
+#include "node/facts/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/vouching.h"
+#include "node/facts/verdicts/weight_history.h"
 #include "node/guidance/actions.h"
+#include "node/guidance/advice.h"
 #include "node/guidance/completion.h"
-#include "node/guidance/concerns/advice.h"
 #include "node/guidance/on_ledger.h"
-#include "node/guidance/verdicts/certificate_ids.h"
-#include "node/guidance/verdicts/printed_certificate.h"
-#include "node/guidance/verdicts/vouching.h"
-#include "node/guidance/verdicts/weight_history.h"
 #include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 #include "tests/unit/rules_4/partial_world.h"
@@ -50,7 +50,7 @@ class RecordedTrade : public testing::Test {
     return event_certificate_number(completed(party, event).event);
   }
   std::vector<std::string> resolved(const std::string& party) {
-    return resolve_number(world_.state(), kPrinted, party);
+    return facts::resolve_number(world_.state(), kPrinted, party);
   }
 
   Advice advised(const std::string& party, const AnyEvent& input, std::optional<Usual> usual_of_ao = {}) {
@@ -68,12 +68,13 @@ class RecordedTrade : public testing::Test {
   }
   static auto warning(const char* name, const char* text) { return testing::Pair(name, testing::HasSubstr(text)); }
 
-  CertificateAssessment checked(const std::string& number, std::optional<std::int64_t> weight = {}) {
-    return assess_printed_certificate(world_.state(), world_.now(), {.number = number, .stated_centicarats = weight});
+  facts::CertificateAssessment checked(const std::string& number, std::optional<std::int64_t> weight = {}) {
+    return facts::assess_printed_certificate(world_.state(), world_.now(),
+                                             {.number = number, .stated_centicarats = weight});
   }
   std::string checked_text(const std::string& number) {
-    const CertificateAssessment assessment = checked(number);
-    return fill_placeholders(assessment.text, assessment);
+    const facts::CertificateAssessment assessment = checked(number);
+    return facts::fill_placeholders(assessment.text, assessment);
   }
 
   std::vector<std::string> steps(const std::string& id) {
@@ -98,14 +99,16 @@ class RecordedTrade : public testing::Test {
 TEST_F(RecordedTrade, AStopNamesTheSideThatActed) {
   export_to_ao();
   accept(world_, office_key("BW"), refuse(kNumber));
-  EXPECT_THAT(describe(checked(kNumber).concerns.list.at(0)), testing::ContainsRegex("^AO refused.* BW recorded"));
+  EXPECT_THAT(facts::describe(checked(kNumber).concerns.list.at(0)),
+              testing::ContainsRegex("^AO refused.* BW recorded"));
 }
 
 TEST_F(RecordedTrade, TheVerdictSaysThatAPaperHadExpired) {
   const auto paper = with(ledger::record_printed(world_, kPrinted, "IN"), {{"late_cause", "mislaid"}});
   world_.advance_days(kValidityDays + 2);
   accept(world_, office_key("IN"), paper);
-  EXPECT_THAT(concern_lines(checked(kPrinted).concerns), ElementsAre(testing::HasSubstr("had already expired on")));
+  EXPECT_THAT(facts::concern_lines(checked(kPrinted).concerns),
+              ElementsAre(testing::HasSubstr("had already expired on")));
 }
 
 TEST_F(RecordedTrade, CompletionFillsInTheExporterAndTheExpiry) {
@@ -137,8 +140,8 @@ TEST_F(RecordedTrade, APrintedNumberMeansTheSignersOwnRecord) {
   EXPECT_THAT(resolved("IN"), ElementsAre("AO-0000123-AE"));
   record("IN");
   EXPECT_EQ(number_meant("IN", "receipt.confirm"), "AO-0000123-IN2");
-  EXPECT_THAT(resolve_number(world_.state(), kId, "IN"), ElementsAre(kId));
-  EXPECT_THAT(resolve_number(world_.state(), "AO-0000999", "IN"), ElementsAre("AO-0000999"));
+  EXPECT_THAT(facts::resolve_number(world_.state(), kId, "IN"), ElementsAre(kId));
+  EXPECT_THAT(facts::resolve_number(world_.state(), "AO-0000999", "IN"), ElementsAre("AO-0000999"));
 }
 
 TEST_F(RecordedTrade, AnIncidentKeepsThePrintedNumberUnderWhichItWasReported) {
@@ -291,8 +294,8 @@ TEST_F(RecordedTrade, ARepeatedEventIsRecognized) {
 TEST_F(RecordedTrade, TheExporterIsWarnedOfABan) {
   const auto ban = [&](const std::string& party, const AnyEvent& input) {
     const Advice advice = advised(party, input);
-    const Concern* concern = advice.concerns.find("banned");
-    return concern == nullptr ? "" : describe(*concern);
+    const facts::Concern* concern = advice.concerns.find("banned");
+    return concern == nullptr ? "" : facts::describe(*concern);
   };
   const v1::CertificateIssue issue = production(world_, kNumber, "EC");
   EXPECT_EQ(ban("BW", issue), "");
@@ -367,7 +370,7 @@ TEST_F(RecordedTrade, ARecordIsCheckedByItsPrintedNumberOrItsId) {
   EXPECT_EQ(checked(kPrinted, kWeight + 1).verdict, v1::PAPER_VERDICT_ALTERED);
   accept(world_, office_key("AE"), ledger::record_printed(world_, kPrinted, "AE", 500));
   for (const char* number : {kPrinted, kId}) EXPECT_EQ(checked(number).verdict, v1::PAPER_VERDICT_PRESENTED_TWICE);
-  EXPECT_EQ(find_checked_certificate(world_.state(), kPrinted, 500).value().number(), "AO-0000123-AE");
+  EXPECT_EQ(facts::find_checked_certificate(world_.state(), kPrinted, 500).value().number(), "AO-0000123-AE");
 
   accept(world_, office_key("AE"), ledger::void_record("AO-0000123-AE"));
   ledger::connect(world_, "AO");
@@ -390,11 +393,13 @@ TEST_F(RecordedTrade, AnAmendmentKeepsTheEarlierWeight) {
   v1::Envelope envelope;
   for (const v1::Event& event : {first, amendment, ledger::record_printed(world_, "AO-0000124", "IN", 700)})
     *envelope.add_events() = event;
-  const auto weights = weight_history(world_.state().certificate(kId), [&](const Digest&) { return envelope; }).value();
+  const auto weights =
+      facts::weight_history(world_.state().certificate(kId), [&](const Digest&) { return envelope; }).value();
   EXPECT_THAT(std::set(weights.begin(), weights.end()), ElementsAre(500, kWeight));
-  const PrintedCertificate printed{
+  const facts::PrintedCertificate printed{
       .number = kId, .stated_centicarats = kWeight, .earlier_centicarats = weights, .revision = 7};
-  const CertificateAssessment assessment = assess_printed_certificate(world_.state(), world_.now(), printed);
+  const facts::CertificateAssessment assessment =
+      facts::assess_printed_certificate(world_.state(), world_.now(), printed);
   EXPECT_EQ(assessment.verdict, v1::PAPER_VERDICT_CORRECTED);
   EXPECT_EQ(assessment.revision, 0U) << "a foreign paper has no revision";
   EXPECT_FALSE(assessment.of_revision);
@@ -403,24 +408,26 @@ TEST_F(RecordedTrade, AnAmendmentKeepsTheEarlierWeight) {
 TEST_F(RecordedTrade, EveryRecordStatesWhoVouches) {
   const auto certificate = [&](const char* id) { return world_.state().certificate(id); };
   export_to_ao();
-  EXPECT_EQ(describe_voucher(certificate(kNumber)), "The exporter, BW, issued the certificate on the ledger.");
-  EXPECT_EQ(describe_receipt_voucher(certificate(kNumber)), "");
-  EXPECT_EQ(describe_voucher(certificate(kNumber).history(0)), "");
+  EXPECT_EQ(facts::describe_voucher(certificate(kNumber)), "The exporter, BW, issued the certificate on the ledger.");
+  EXPECT_EQ(facts::describe_receipt_voucher(certificate(kNumber)), "");
+  EXPECT_EQ(facts::describe_voucher(certificate(kNumber).history(0)), "");
   accept(world_, office_key("BW"), ledger::record_receipt(world_, kNumber));
-  EXPECT_EQ(voucher_label(receipt_voucher(certificate(kNumber))), "exporter only");
-  EXPECT_EQ(describe_voucher(certificate(kNumber).history(2)), "recorded by BW on behalf of AO");
+  EXPECT_EQ(facts::voucher_label(facts::receipt_voucher(certificate(kNumber))), "exporter only");
+  EXPECT_EQ(facts::describe_voucher(certificate(kNumber).history(2)), "recorded by BW on behalf of AO");
 
   record_and_confirm(kPrinted);
   EXPECT_EQ(
-      describe_voucher(certificate(kId)),
+      facts::describe_voucher(certificate(kId)),
       "Only the importer, IN, vouches for the certificate, which it recorded from paper. The exporter, AO, has not "
       "attested it.");
-  EXPECT_EQ(describe_receipt_voucher(certificate(kId)), "The importer, IN, confirmed the receipt on the ledger.");
+  EXPECT_EQ(facts::describe_receipt_voucher(certificate(kId)),
+            "The importer, IN, confirmed the receipt on the ledger.");
   ledger::connect(world_, "AO");
   accept(world_, office_key("AO"), ledger::attest(kId));
-  EXPECT_EQ(describe_voucher(certificate(kId)),
+  EXPECT_EQ(facts::describe_voucher(certificate(kId)),
             "The exporter, AO, attested the certificate, which IN recorded from paper.");
-  EXPECT_EQ(certificate_voucher(v1::CertificateRecord()), v1::VOUCHER_EXPORTER) << "older records have no such field";
+  EXPECT_EQ(facts::certificate_voucher(v1::CertificateRecord()), v1::VOUCHER_EXPORTER)
+      << "older records have no such field";
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
 // Tests the verdicts on the printed revisions of an amended certificate, and the changes that they list.
-#include "node/guidance/verdicts/revisions.h"
+#include "node/facts/verdicts/revisions.h"
 
 #include <gtest/gtest.h>
 
@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/guidance/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/printed_certificate.h"
 #include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/ledger.h"
 
@@ -21,24 +21,24 @@ using namespace test;
 
 class PrintedRevisions : public testing::Test {
  protected:
-  using Changes = std::vector<FieldChange>;
+  using Changes = std::vector<facts::FieldChange>;
 
   /// Returns the id of the proposal's envelope.
   std::string propose(const boost::json::object& fields) {
     accept(world_, office_key("BW"), amend_certificate(world_, number_, fields));
     return latest_correction(world_, number_).envelope_id();
   }
-  CertificateAssessment check(std::optional<std::uint32_t> revision, const std::string& envelope_id = "",
-                              std::optional<std::int64_t> weight = {}) {
-    return assess_printed_certificate(world_.state(), world_.now(),
-                                      {.number = number_,
-                                       .stated_centicarats = weight,
-                                       .is_state_current = is_current_,
-                                       .revision = revision,
-                                       .envelope_id = envelope_id});
+  facts::CertificateAssessment check(std::optional<std::uint32_t> revision, const std::string& envelope_id = "",
+                                     std::optional<std::int64_t> weight = {}) {
+    return facts::assess_printed_certificate(world_.state(), world_.now(),
+                                             {.number = number_,
+                                              .stated_centicarats = weight,
+                                              .is_state_current = is_current_,
+                                              .revision = revision,
+                                              .envelope_id = envelope_id});
   }
-  PrintedChanges changes(std::uint32_t revision, ChangeDetail detail) {
-    return Revisions(world_.state(), world_.state().certificate(number_)).changes_since(revision, detail);
+  facts::PrintedChanges changes(std::uint32_t revision, facts::ChangeDetail detail) {
+    return facts::Revisions(world_.state(), world_.state().certificate(number_)).changes_since(revision, detail);
   }
 
   World world_{small_genesis(5)};
@@ -51,7 +51,7 @@ TEST_F(PrintedRevisions, ARedirectedCopyIsNeverValidByItsNumberAndWeight) {
   EXPECT_EQ(check({}, "", kWeight).verdict, v1::PAPER_VERDICT_VALID);
   const std::string second = propose({{"importer", "IN"}, {"importer_trader", ""}});
   EXPECT_EQ(check({}, "", kWeight).verdict, v1::PAPER_VERDICT_AMENDED);
-  EXPECT_EQ(assess_certificate(world_.state(), world_.now(), world_.state().certificate(number_)).verdict,
+  EXPECT_EQ(facts::assess_certificate(world_.state(), world_.now(), world_.state().certificate(number_)).verdict,
             v1::PAPER_VERDICT_AMENDED);
   EXPECT_EQ(check(1, "", kWeight).verdict, v1::PAPER_VERDICT_CORRECTED);
   EXPECT_EQ(check(1, issue_).verdict, v1::PAPER_VERDICT_CORRECTED);
@@ -87,19 +87,20 @@ TEST_F(PrintedRevisions, ListsTheChangesAsFarAsTheReaderMayKnowThem) {
   propose({{"carats", "8.00"}, {"usd", "5.00"}, {"zone", "NORTH"}});
   propose({{"carats", "9.00"}, {"seals", boost::json::array{"S-9"}}});
   propose({{"carats", "10.00"}, {"usd", "6.00"}});
-  const FieldChange weight{"carats", "", "8.00", "10.00"};
-  const auto named = [](const char* field) { return FieldChange{field, "", "", ""}; };
-  EXPECT_EQ(changes(2, ChangeDetail::kAll).amended, (Changes{weight, {"usd", "", "5.00", "6.00"}, named("seals")}));
-  EXPECT_EQ(changes(2, ChangeDetail::kWithoutPrices).amended, (Changes{weight, named("usd"), named("seals")}));
-  EXPECT_EQ(changes(2, ChangeDetail::kNames).amended, (Changes{named("carats"), named("usd"), named("seals")}));
-  EXPECT_EQ(changes(4, ChangeDetail::kAll).amended, Changes{});
+  const facts::FieldChange weight{"carats", "", "8.00", "10.00"};
+  const auto named = [](const char* field) { return facts::FieldChange{field, "", "", ""}; };
+  EXPECT_EQ(changes(2, facts::ChangeDetail::kAll).amended,
+            (Changes{weight, {"usd", "", "5.00", "6.00"}, named("seals")}));
+  EXPECT_EQ(changes(2, facts::ChangeDetail::kWithoutPrices).amended, (Changes{weight, named("usd"), named("seals")}));
+  EXPECT_EQ(changes(2, facts::ChangeDetail::kNames).amended, (Changes{named("carats"), named("usd"), named("seals")}));
+  EXPECT_EQ(changes(4, facts::ChangeDetail::kAll).amended, Changes{});
 }
 
 TEST_F(PrintedRevisions, AnotherImportingTraderLeavesThePrintValid) {
   accept(world_, office_key("EC"), correction_of<v1::CorrectTrader>(world_, number_));
   EXPECT_EQ(check(1, issue_).verdict, v1::PAPER_VERDICT_VALID);
   EXPECT_EQ(check({}).verdict, v1::PAPER_VERDICT_VALID);
-  EXPECT_EQ(changes(1, ChangeDetail::kAll).later, (Changes{{"importer_trader", "", "EC-TRADER-01", ""}}));
+  EXPECT_EQ(changes(1, facts::ChangeDetail::kAll).later, (Changes{{"importer_trader", "", "EC-TRADER-01", ""}}));
 }
 
 TEST_F(PrintedRevisions, NamesTheOfficeAndDayOfTheEntryThatStands) {
@@ -130,13 +131,14 @@ TEST_F(PrintedRevisions, AReplacementStartsAgainAtRevisionOne) {
 
 TEST_F(PrintedRevisions, ARevisionBeyondTheLimitIsStillCorrected) {
   const std::string second = propose({{"parcels", 7}});
-  for (std::size_t more = 0; more <= kAppliedCorrectionsMax; ++more) propose({{"parcels", 8 + more % 2}});
+  for (std::size_t more = 0; more <= facts::kAppliedCorrectionsMax; ++more) propose({{"parcels", 8 + more % 2}});
   EXPECT_EQ(check(2, second).verdict, v1::PAPER_VERDICT_CORRECTED);
 }
 
 TEST(TypedRevisions, AreWholeNumbersFromOne) {
-  EXPECT_EQ(parse_revision("12").value(), 12U);
-  for (const char* text : {"", "0", "-1", "2.0", "two", "4294967297"}) EXPECT_FALSE(parse_revision(text)) << text;
+  EXPECT_EQ(facts::parse_revision("12").value(), 12U);
+  for (const char* text : {"", "0", "-1", "2.0", "two", "4294967297"})
+    EXPECT_FALSE(facts::parse_revision(text)) << text;
 }
 
 }  // namespace

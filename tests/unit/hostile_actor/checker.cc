@@ -7,7 +7,7 @@
 #include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
-#include "node/guidance/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/printed_certificate.h"
 #include "node/ledger/concat.h"
 #include "tests/unit/hostile_actor/event_tools.h"
 #include "tests/world/must.h"
@@ -40,8 +40,8 @@ bool has_event(const std::vector<v1::Event>& events, std::string_view name_prefi
 
 bool is_certificate_red(const World& world) {
   const auto assessment =
-      guidance::assess_printed_certificate(world.state(), world.now(), {.number = kNumber, .stated_centicarats = {}});
-  return guidance::verdict_texts(assessment.verdict).colour() == v1::VerdictOption::RED;
+      facts::assess_printed_certificate(world.state(), world.now(), {.number = kNumber, .stated_centicarats = {}});
+  return facts::verdict_texts(assessment.verdict).colour() == v1::VerdictOption::RED;
 }
 
 bool is_under_measure(const World& world, const std::string& party, v1::MeasureKind kind) {

@@ -1,7 +1,7 @@
 // Tests late entries, the dates of shipment and receipt, duplicates, corrections and disputes under rules version 4.
 #include <gtest/gtest.h>
 
-#include "node/guidance/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/printed_certificate.h"
 #include "tests/unit/rules_4/rules_4_world.h"
 
 namespace kimberlite::ledger {
@@ -112,8 +112,7 @@ TEST(Duplicates, TheExportersAnswerEndsTheOrderToHoldForThatReporter) {
   World world = world_under(4);
   certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
   const auto verdict = [&] {
-    return guidance::assess_printed_certificate(world.state(), world.now(),
-                                                {.number = kNumber, .stated_centicarats = {}})
+    return facts::assess_printed_certificate(world.state(), world.now(), {.number = kNumber, .stated_centicarats = {}})
         .verdict;
   };
   const char* answer = R"({"action":"cert.close_incident","number":"BW-0000001","text":"ours is genuine"})";

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "node/guidance/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/printed_certificate.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/contacts/addresses.h"
 #include "tests/unit/rules_4/partial_world.h"
@@ -130,7 +130,7 @@ TEST(Contacts, VerdictGivesTheIssuerAndTheOfficeToCall) {
   World world = partial_world();
   const auto names = [&](const std::string& number) {
     const auto verdict =
-        guidance::assess_printed_certificate(world.state(), world.now(), {.number = number, .stated_centicarats = {}});
+        facts::assess_printed_certificate(world.state(), world.now(), {.number = number, .stated_centicarats = {}});
     return std::vector{verdict.issuer_contact.value_or(v1::Contact()).name(),
                        verdict.contact_to_call.value_or(v1::Contact()).name()};
   };

@@ -3,7 +3,7 @@
 
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
-#include "node/guidance/parameters.h"
+#include "node/facts/parameters.h"
 #include "tests/unit/rules_4/rules_4_world.h"
 
 namespace kimberlite::ledger {
@@ -209,7 +209,7 @@ TEST(Parameters, ChangesApplyInTheOrderOfTheirDatesFromVersion4) {
   EXPECT_TRUE(World(world).submit(office_key("BW"), valid_for_40_days()).accepted());
   upgrade_to_4(world);
   expect_refused(world, office_key("BW"), valid_for_40_days(), Reason::VALIDITY_TOO_LONG);
-  EXPECT_EQ(guidance::parameters_in_force(world.state(), world.now()).validity_days(), 30);
+  EXPECT_EQ(facts::parameters_in_force(world.state(), world.now()).validity_days(), 30);
 }
 
 TEST(Ids, AnAdoptedMotionWhoseIdWasTakenUsesADerivedId) {

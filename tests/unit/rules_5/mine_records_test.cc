@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "node/guidance/concerns/advice.h"
-#include "node/guidance/verdicts/printed_certificate.h"
+#include "node/facts/verdicts/printed_certificate.h"
+#include "node/guidance/advice.h"
 #include "node/ledger/controls/mines.h"
 #include "proto/base/civil_time.h"
 #include "tests/unit/rules_5/correcting.h"
@@ -91,7 +91,7 @@ TEST_F(CorrectingMines, TheNotesAddUpToTheCorrectedWeight) {
 TEST_F(CorrectingMines, NothingLeavesOrGrowsInAClosedArea) {
   by("BW", with(production(world, kNumber, "EC"), {{"zone", "BW-A"}}));
   accept(world, root("BW"), R"({"action":"area.close","zone":"BW-A","cause":"unrest"})");
-  EXPECT_EQ(guidance::assess_certificate(world.state(), world.now(), certificate(kNumber), {}).text,
+  EXPECT_EQ(facts::assess_certificate(world.state(), world.now(), certificate(kNumber), {}).text,
             "A restriction currently applies to these goods.");
   refused("BW", with(kRestatedLicence, {{"area", "BW-B"}}), Reason::ZONE_NOT_ALLOWED);
   refused("BW", restate("P1", {{"licence", "L2"}}), Reason::ZONE_NOT_ALLOWED);

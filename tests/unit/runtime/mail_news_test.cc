@@ -108,7 +108,7 @@ class MailNews : public testing::Test {
                     .block_time = [this](Height) { return TimeMs{wall_now_ms().value - block_age_ms_}; },
                     .certificate = certificates(),
                     .key_status = key_statuses(participant),
-                    .concerns = [](const std::string&, const std::string&) { return guidance::Concerns(); },
+                    .concerns = [](const std::string&, const std::string&) { return facts::Concerns(); },
                     .is_current_node = [this] { return is_current_.load(); }});
   }
   Height height() { return Height{std::stoull(played_.rows("SELECT height FROM tables").at(0))}; }

@@ -69,12 +69,12 @@ TEST(MailNotifications, NeedARecipientAndForAnInvitationASite) {
 }
 
 TEST(MailNotifications, ListConcernsByTitleAndNeverReassureAgainstAStop) {
-  const auto arrival = [](guidance::ConcernLevel level) {
-    const guidance::Concern dispute{
-        .kind = guidance::concern_kind("disputed"), .level = level, .values = {{"cause", "worth US$ 987"}}};
+  const auto arrival = [](facts::ConcernLevel level) {
+    const facts::Concern dispute{
+        .kind = facts::concern_kind("disputed"), .level = level, .values = {{"cause", "worth US$ 987"}}};
     const auto lookup = [&](const std::string& number, const std::string& trader) {
       EXPECT_EQ(number + " " + trader, "EC-0000001 BW-TRADER-01");
-      return guidance::Concerns{{dispute}, {}, {}};
+      return facts::Concerns{{dispute}, {}, {}};
     };
     const LedgerNews news{.kind = LedgerNews::Kind::kStateChanged,
                           .company = kCompany,
@@ -83,18 +83,18 @@ TEST(MailNotifications, ListConcernsByTitleAndNeverReassureAgainstAStop) {
                           .is_importer = true};
     return mail_about(news, {"Botswana", "", ""}, lookup).value();
   };
-  const Mail checked = arrival(guidance::ConcernLevel::kCheck);
+  const Mail checked = arrival(facts::ConcernLevel::kCheck);
   EXPECT_EQ(checked.subject, "Shipment EC-0000001 has arrived");
   EXPECT_THAT(checked.body,
               testing::AllOf(HasSubstr("Confirm the delivery"), HasSubstr("- CHECK: Receipt disputed\n")));
-  const Mail stopped = arrival(guidance::ConcernLevel::kStop);
+  const Mail stopped = arrival(facts::ConcernLevel::kStop);
   EXPECT_EQ(stopped.subject, "STOP: Shipment EC-0000001 has arrived");
   EXPECT_THAT(stopped.body, HasSubstr("Do not release, confirm or re-export"));
   EXPECT_THAT(stopped.body, testing::Not(testing::ContainsRegex("Confirm the delivery|987")));
 }
 
 TEST(MailNotifications, CoverEveryStateOfACertificate) {
-  const auto no_concerns = [](const std::string&, const std::string&) { return guidance::Concerns(); };
+  const auto no_concerns = [](const std::string&, const std::string&) { return facts::Concerns(); };
   std::vector<v1::CertificateState> hidden_from_importer;
   for (int value = 1; value <= v1::CertificateState_MAX; ++value) {
     const auto state = static_cast<v1::CertificateState>(value);

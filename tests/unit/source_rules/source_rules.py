@@ -24,11 +24,12 @@ MAY_INCLUDE = {
     "consensus": PROTOCOL,
     "storage": PROTOCOL,
     "node/ledger": PROTOCOL,
-    "node/guidance": TEXTS | {"node/ledger"},
+    "node/facts": TEXTS | {"node/ledger"},
+    "node/guidance": TEXTS | {"node/facts", "node/ledger"},
     "node/access": TEXTS | {"node/ledger"},
     "node/custody": PROTOCOL | {"node/ledger"},
-    "node/tables": TEXTS | {"node/access", "node/custody", "node/ledger"},
-    "node/office": TEXTS | {"node/guidance", "node/ledger", "node/tables"},
+    "node/tables": TEXTS | {"node/access", "node/custody", "node/facts", "node/ledger"},
+    "node/office": TEXTS | {"node/facts", "node/ledger", "node/tables"},
     "node/registers": TEXTS,
     "node/console": TEXTS,
     "node/net": PROTOCOL,
@@ -119,6 +120,8 @@ add_layers(
     {"cli/commands": {"node/custody", "node/ledger", "node/guidance", "node/tables", "node/registers"}},
     {"cli": {"node/registers"}},
 )
+# Guidance is expressed in facts, so whoever may use it may use them too.
+MAY_INCLUDE.update({module: used | {"node/facts"} for module, used in MAY_INCLUDE.items() if "node/guidance" in used})
 # These folders hold a main program. Each of their subfolders must be declared as a module above.
 PROGRAM_FOLDERS = {"node", "cli"}
 WEB_CONSOLE = "node/console"
@@ -146,12 +149,12 @@ RPC_MODULES = {"node/api", "cli/nodes", "cli/import"}
 # RocksDB is used only by the store, its tests, the disk benchmark and the simulated disks.
 ROCKSDB_FOLDERS = ("storage/", "tests/unit/storage/", "tests/bench/", "tests/simulation/whole_node/")
 
-# Motions can change parameters and receipt policies, so the raw fields may be outdated. Only the rules, node/guidance and
-# the code that founds a network may read them. All other code gets the values in force from node/guidance.
+# Motions can change parameters and receipt policies, so the raw fields may be outdated. Only the rules, the facts,
+# guidance and the code that founds a network may read them. All other code gets the values in force from node/facts.
 CHANGED_BY_MOTIONS = re.compile(r"(?:\.|->)(?:mutable_)?(?:parameters|receipt_policies|parameter_changes)\(\)")
-RAW_PARAMETER_READERS = {"proto", "node/ledger", "node/guidance", "cli/network"}
+RAW_PARAMETER_READERS = {"proto", "node/ledger", "node/facts", "node/guidance", "cli/network"}
 
-PURE_MODULES = {"consensus", "node/ledger"}
+PURE_MODULES = {"consensus", "node/facts", "node/ledger"}
 PURE_FORBIDDEN_HEADERS = {
     "random",
     "thread",
@@ -172,7 +175,7 @@ PURE_FORBIDDEN_WORDS = re.compile(
     r"\b(system_clock|steady_clock|high_resolution_clock|clock_gettime|gettimeofday|random_device|mt19937(?:_64)?|"
     r"unordered_(?:multi)?(?:map|set)|rand|getenv)\b"
 )
-NO_FLOAT_MODULES = {"proto", "consensus", "storage", "node/ledger", "node/custody"}
+NO_FLOAT_MODULES = {"proto", "consensus", "storage", "node/ledger", "node/facts", "node/custody"}
 FLOAT_WORDS = re.compile(r"\b(double|float)\b")
 
 # Only DURABLE_FILES names files and folders, so that every such change survives a power cut. Each entry has a pattern,
@@ -338,7 +341,7 @@ def word_violations(path, text):
                     yield number, "purity", f"{module} may not use {found.group()}"
         if not is_in(path, RAW_PARAMETER_READERS):
             for found in CHANGED_BY_MOTIONS.finditer(line):
-                yield number, "in-force", f"get the value in force from node/guidance/parameters.h, not from {found.group()[1:]}"
+                yield number, "in-force", f"get the value in force from node/facts/parameters.h, not from {found.group()[1:]}"
         if is_in(path, NO_FLOAT_MODULES):
             for found in FLOAT_WORDS.finditer(line):
                 yield number, "no-floating-point", f"{module} may not use {found.group()}"

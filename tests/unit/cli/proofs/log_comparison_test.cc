@@ -14,7 +14,7 @@
 #include "cli/nodes/proven_records.h"
 #include "cli/run.h"
 #include "kimberlite/v1/genesis.pb.h"
-#include "node/guidance/concerns/related_records.h"
+#include "node/facts/concerns/related_records.h"
 #include "node/ledger/rules.h"
 #include "proto/base/civil_time.h"
 #include "proto/log/checkpoint.h"
@@ -72,7 +72,7 @@ class ComparedFile : public ::testing::Test {
   static v1::StateProof proof_of(const TestLog& log, const std::string& key = kKey) {
     v1::StateProof proof = log.prove(key);
     for (const std::string& related :
-         guidance::related_to_certificate(log.state(), {}, key, [](const auto&, const auto&) { return true; }))
+         facts::related_to_certificate(log.state(), {}, key, [](const auto&, const auto&) { return true; }))
       *proof.add_related() = test::make_proven_record(state_of(log), related);
     return proof;
   }
@@ -82,7 +82,7 @@ class ComparedFile : public ::testing::Test {
     *evidence.mutable_certificate() = log.prove(kKey);
     Words keys{kKey};
     for (const v1::ProvenRecord& record : evidence.records()) keys.push_back(record.key());
-    for (const std::string& related : guidance::related_to_chain(log.state(), {}, keys))
+    for (const std::string& related : facts::related_to_chain(log.state(), {}, keys))
       *evidence.mutable_certificate()->add_related() = test::make_proven_record(state_of(log), related);
     evidence.set_format(std::string(custody::required_format(evidence)));
     return evidence;

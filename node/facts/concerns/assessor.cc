@@ -1,0 +1,411 @@
+#include "node/facts/concerns/assessor.h"
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+#include <tuple>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+#include "node/facts/concerns/correction_concerns.h"
+#include "node/facts/concerns/incident_concerns.h"
+#include "node/facts/concerns/mine_concerns.h"
+#include "node/facts/concerns/record_concerns.h"
+#include "node/facts/concerns/restriction_concerns.h"
+#include "node/facts/rules_view.h"
+#include "node/ledger/certificate/duplicates.h"
+#include "node/ledger/certificate/receipt.h"
+#include "node/ledger/controls/notes.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "node/ledger/state_key.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
+
+namespace kimberlite::facts {
+namespace {
+
+/// The most sources whose origins one assessor remembers. It forgets all of them at this limit.
+constexpr std::size_t kRememberedSourcesMax = 20'000;
+/// The work that one assessor spends on following notes. Beyond it, they are reported as not checked.
+constexpr std::uint64_t kNoteWorkBytesMax = 16 * ledger::kEnvelopeWorkBytesMax;
+/// An omitted date is taken from UTC, which can differ this much from a stated local date.
+constexpr std::int64_t kTimeZoneDays = 1;
+
+/// Returns true for the concerns of a source that an existing re-export does not inherit. It has those about its
+/// origins itself, and cannot have drawn frozen carats.
+bool concerns_only_new_draws(const Concern& concern) {
+  return concern.code() == "measure" || concern.code() == "stock_embargoed" || concern.code() == "carats_frozen";
+}
+
+std::set<std::string> origin_names(ledger::OriginSet origins) {
+  if (origins.has_unknown) origins.known.emplace(kUnknownOriginName);
+  return std::move(origins.known);
+}
+
+/// Returns true if a concern's stop makes the rules refuse every draw from confirmed goods.
+bool prevents_draws(const Concern& concern) {
+  return concern.code() == "contested" || concern.code() == "stock_embargoed";
+}
+
+/// An office's check moves the date of a trader's receipt, whose goods may have been re-exported in between.
+std::int32_t first_receipt_day(const v1::CertificateRecord& import) {
+  if (!import.has_acknowledgement() || import.receipt_corrections() > 0) return import.receipt_day();
+  return std::min(import.receipt_day(), day_of(TimeMs{import.acknowledgement().at_ms()}));
+}
+
+/// Returns true if a correction may have admitted a barred shipment, which a later loss, refusal or seizure must not
+/// hide. A replacement takes over the concerns of the lost certificate.
+bool may_admit_barred_shipment(const v1::CertificateRecord& certificate) {
+  return ledger::is_in_use(certificate) && certificate.state() != v1::CERTIFICATE_STATE_REPLACED &&
+         (!certificate.last_correction().empty() || certificate.replaces_corrected());
+}
+
+Concern without_details(const Concern& concern) {
+  return {.kind = concern.kind, .level = concern.level, .is_withheld = true};
+}
+
+Concerns sorted(Concerns concerns) {
+  std::ranges::sort(concerns.list, {}, [](const Concern& concern) {
+    return std::tuple(-std::to_underlying(concern.level), std::string_view(concern.source), concern.kind,
+                      concern.at.value, describe(concern));
+  });
+  return concerns;
+}
+
+}  // namespace
+
+class Assessor::Search {
+ public:
+  Search(const StateReader& state, TimeMs now, Audience audience)
+      : state_(state), now_(now), audience_(std::move(audience)) {}
+
+  Concerns of_certificate(const v1::CertificateRecord& certificate, bool inherits = true) {
+    Concerns result = own_concerns(certificate);
+    if (!may_read(key_of(certificate))) {
+      // The same for every certificate, because a shorter list would tell the reader something about this one.
+      result.hidden = {Facts::kIncidents, Facts::kRestrictions, Facts::kTraderReports, Facts::kSources};
+      result.missing.erase(Facts::kCorrections);
+    } else if (ledger::is_in_use(certificate) && certificate.state() != v1::CERTIFICATE_STATE_REPLACED) {
+      if (inherits) add_sources(certificate, false, result);
+      check_unlisted_origins(certificate, result);
+      attempt(Facts::kSources, result, [&] { add_later_source(certificate, result); });
+    }
+    return sorted(std::move(result));
+  }
+
+  Concerns of_draft(const v1::CertificateRecord& draft) {
+    Concerns result = of_number(draft.number());
+    Findings findings;
+    attempt(Facts::kRestrictions, result, [&] { find_ban(rules(), draft, findings); });
+    admit(findings, true, result);
+    add_sources(draft, true, result);
+    check_unlisted_origins(draft, result);
+    return sorted(std::move(result));
+  }
+
+  /// Assesses a lot, a licence or a note. `findings` are those of the record alone.
+  template <typename Record>
+  Concerns of_other(const Record& record, const std::string& id, Findings findings = {}) {
+    Concerns result;
+    if constexpr (!std::is_same_v<Record, v1::LotRecord>)
+      attempt(Facts::kCorrections, result, [&] { find_mine_correction(state_, record.last_correction(), findings); });
+    if constexpr (std::is_same_v<Record, v1::TradeNoteRecord>)
+      attempt(Facts::kCorrections, result, [&] { find_uncovered_note(record, findings); });
+    else
+      attempt(Facts::kRestrictions, result, [&] { find_restrictions(rules(), record, findings); });
+    const bool is_readable = may_read(ledger::key_of<Record>(id));
+    if (!is_readable) result.hidden.insert(Facts::kRestrictions);
+    admit(findings, is_readable, result);
+    return sorted(std::move(result));
+  }
+
+  Concerns of_id(const std::string& id) {
+    Concerns result;
+    attempt(Facts::kSources, result, [&] {
+      const ledger::Transaction records(state_);
+      if (const auto certificate = records.find<v1::CertificateRecord>(id))
+        result = of_certificate(*certificate);
+      else if (const auto lot = records.find<v1::LotRecord>(id))
+        result = of_other(*lot, id);
+      else
+        result = of_number(id);
+    });
+    return result;
+  }
+
+ private:
+  struct SourceOrigins {
+    ledger::OriginSet origins;
+    std::vector<std::string> sources;
+    std::int32_t receipt_day = 0;  ///< 0 for a lot, and for a receipt that states no date.
+  };
+
+  static std::string key_of(const v1::CertificateRecord& certificate) {
+    return ledger::key_of<v1::CertificateRecord>(certificate.number());
+  }
+
+  [[nodiscard]] bool may_read(const std::string& key) const { return !audience_.may_read || audience_.may_read(key); }
+
+  const ledger::Context& rules() {
+    if (!rules_) rules_.emplace(state_, now_);
+    return rules_->context();
+  }
+
+  /// Runs `read`. Returns false, and notes that `facts` were not checked, if a record that it needs is unavailable.
+  template <typename Read>
+  static bool attempt(Facts facts, Concerns& result, const Read& read) {
+    try {
+      read();
+      return true;
+    } catch (const RecordUnavailable& unavailable) {
+      (unavailable.is_denied ? result.hidden : result.missing).insert(facts);
+      return false;
+    }
+  }
+
+  /// Adds the findings as the reader may see them. `is_readable` is true if it may read the assessed record.
+  void admit(const Findings& findings, bool is_readable, Concerns& result) const {
+    for (const auto& [concern, private_key] : findings) {
+      if (!is_readable && !concern.kind->is_public) continue;
+      const bool is_whole = is_readable && (private_key.empty() || may_read(private_key));
+      result.list.push_back(is_whole ? concern : without_details(concern));
+    }
+  }
+
+  Concerns of_number(const std::string& number) {
+    Concerns result;
+    Findings findings;
+    if (is_certificate_number(number) && may_read(ledger::key_of<v1::IncidentRecord>(number)))
+      attempt(Facts::kIncidents, result, [&] { find_number_reports(state_, number, findings); });
+    admit(findings, true, result);
+    return result;
+  }
+
+  /// Returns the concerns that do not come from the certificate's sources, unsorted.
+  Concerns own_concerns(const v1::CertificateRecord& certificate) {
+    Concerns result;
+    Findings findings;
+    find_in_record(certificate, now_, findings);
+    find_ban_exceptions(certificate, findings);
+    attempt(Facts::kCorrections, result, [&] { find_applied_corrections(state_, certificate, findings); });
+    attempt(Facts::kCorrections, result, [&] { find_pending_corrections(state_, now_, certificate, findings); });
+    attempt(Facts::kSources, result, [&] { find_missing_origins(certificate, findings, result); });
+    if (!attempt(Facts::kIncidents, result, [&] { find_duplicate_reports(state_, certificate, findings); }))
+      findings.push_back({make_concern("duplicate_unverified", ConcernLevel::kCheck, "", 0)});
+    // Reports of a duplicate share the incident record of an issued certificate's number.
+    const std::string printed_number(printed_number_of(certificate.number()));
+    if (ledger::is_in_use(certificate) && (certificate.second_papers() == 0 || printed_number != certificate.number()))
+      attempt(Facts::kIncidents, result, [&] { find_number_reports(state_, printed_number, findings); });
+    const bool is_restricted = is_subject_to_restrictions(certificate);
+    const auto find_measures = [&] {
+      if (is_restricted) return find_restrictions(rules(), certificate, findings);
+      find_shipment_under_measure(rules(), certificate, findings);
+    };
+    if ((is_restricted || may_admit_barred_shipment(certificate)) &&
+        attempt(Facts::kRestrictions, result, find_measures))
+      attempt(Facts::kSources, result, [&] { find_in_notes(certificate, findings); });
+    attempt(Facts::kTraderReports, result, [&] { find_in_acknowledgement(state_, certificate, findings); });
+    find_messages(certificate, findings, result);
+    admit(findings, may_read(key_of(certificate)), result);
+    return result;
+  }
+
+  void find_in_notes(const v1::CertificateRecord& certificate, Findings& findings) {
+    const ledger::Transaction records(state_);
+    const ledger::NoteDraws draws = noted_draws(records, certificate);
+    if (draws.empty()) return find_shipment_in_closure(rules(), certificate, {}, findings);
+    if (note_work_bytes_ > kNoteWorkBytesMax) throw RecordUnavailable{};
+    const auto mines = ledger::mines_behind(records, draws);
+    note_work_bytes_ += records.work_bytes();
+    if (!mines) throw RecordUnavailable{};
+    find_contradictions(rules(), certificate, *mines, findings);
+    find_shipment_in_closure(rules(), certificate, *mines, findings);
+    if (is_subject_to_restrictions(certificate)) find_closed_mines(rules(), certificate, *mines, findings);
+  }
+
+  void find_uncovered_note(const v1::TradeNoteRecord& note, Findings& findings) const {
+    const auto licence = ledger::Transaction(state_).find<v1::LicenceRecord>(note.licence());
+    // A cancelled licence has a concern of its own.
+    if (!licence || licence->last_correction().empty() || licence->cancelled() || note.cancelled()) return;
+    if (!ledger::licence_covers(*licence, note))
+      findings.push_back({make_concern("note_not_covered", ConcernLevel::kCheck, licence->participant(), 0,
+                                       {{"licence", note.licence()}})});
+  }
+
+  void find_messages(const v1::CertificateRecord& certificate, Findings& findings, Concerns& result) const {
+    if (!audience_.messages) return;
+    const auto messages = audience_.messages(certificate);
+    if (!messages) {
+      result.missing.insert(Facts::kMessages);
+      return;
+    }
+    for (const TraderMessage& message : *messages)
+      findings.push_back({make_concern("trader_message", ConcernLevel::kCheck, "", message.at.value,
+                                       {{"trader", message.trader}, {"message", message.text}})});
+  }
+
+  void add_sources(const v1::CertificateRecord& certificate, bool is_draft, Concerns& result) {
+    std::set<std::string> seen;
+    for (const v1::Source& source : certificate.sources())
+      if (is_holder_code(source.number()) && seen.insert(source.number()).second)
+        attempt(Facts::kSources, result, [&] { inherit(source.number(), is_draft, result); });
+  }
+
+  /// Returns the origins that a re-export does not list, but that a correction may have added to its goods.
+  std::set<std::string> possibly_added_origins(const v1::CertificateRecord& certificate, Concerns& result) {
+    if (certificate.sources().empty() || !is_subject_to_restrictions(certificate)) return {};
+    bool has_corrections = false;
+    attempt(Facts::kRestrictions, result, [&] { has_corrections = rules().has(RulesFeature::kCorrections); });
+    if (!has_corrections) return {};
+    return origin_names(added_origins(state_).without(ledger::origins_of(certificate)));
+  }
+
+  void find_missing_origins(const v1::CertificateRecord& certificate, Findings& findings, Concerns& result) {
+    // Mixed goods from before rules version 4 never had a list.
+    if (certificate.origin().empty() && ledger::listed_origins(certificate).empty()) return;
+    std::set<std::string> sought = possibly_added_origins(certificate, result);
+    for (const v1::Source& source : certificate.sources()) {
+      if (sought.empty() || !is_certificate_id(source.number())) continue;
+      for (const std::string& origin : origin_names(origins_of_source(source.number()).origins))
+        if (sought.erase(origin) > 0)
+          findings.push_back(
+              {make_concern("origin_missing", ConcernLevel::kCheck, "", 0,
+                            {{"origin", origin}, {"record", source.number()}, {"exporter", certificate.exporter()}}),
+               ledger::key_of<v1::CertificateRecord>(source.number())});
+    }
+  }
+
+  void check_unlisted_origins(const v1::CertificateRecord& certificate, Concerns& result) {
+    if (!is_subject_to_restrictions(certificate)) return;
+    attempt(Facts::kSources, result, [&] {
+      const bool follows_all = std::ranges::any_of(
+          possibly_added_origins(certificate, result),
+          [&](const auto& origin) { return find_hidden_origin(rules(), certificate, origin).has_value(); });
+      if (follows_all || (ledger::origins_of(certificate).has_unknown && !result.hidden.contains(Facts::kSources)))
+        add_hidden_origins(certificate, follows_all, result);
+    });
+  }
+
+  /// Adds a concern for the first source that was received after the re-export had left.
+  void add_later_source(const v1::CertificateRecord& certificate, Concerns& result) {
+    if (certificate.ship_day() == 0 || !is_subject_to_restrictions(certificate)) return;
+    for (const v1::Source& source : certificate.sources()) {
+      const std::string& id = source.number();
+      if (!is_certificate_id(id) || origins_of_source(id).receipt_day <= certificate.ship_day() + kTimeZoneDays)
+        continue;
+      const Finding finding{make_concern("received_after_export", ConcernLevel::kCheck, "", 0, {{"record", id}}),
+                            ledger::key_of<v1::CertificateRecord>(id)};
+      return admit({finding}, true, result);
+    }
+  }
+
+  void inherit(const std::string& id, bool is_draft, Concerns& result) {
+    const ledger::Transaction records(state_);
+    const auto import = is_certificate_id(id) ? records.find<v1::CertificateRecord>(id) : std::nullopt;
+    const auto lot = import ? std::nullopt : records.find<v1::LotRecord>(id);
+    if (!import && !lot) return;
+    Concerns source = import ? own_concerns(*import) : of_other(*lot, id);
+    if (!source.missing.empty()) result.missing.insert(Facts::kSources);
+    if (!source.hidden.empty() || (import && !may_read(key_of(*import)))) result.hidden.insert(Facts::kSources);
+    for (Concern& concern : source.list) {
+      if (concern.level == ConcernLevel::kNote || (concerns_only_new_draws(concern) && !is_draft)) continue;
+      // One false report must not halt every later shipment.
+      const bool is_refused = is_draft && (prevents_draws(concern) || (import && !ledger::is_confirmed(*import)));
+      if (!is_refused) concern.level = ConcernLevel::kCheck;
+      concern.source = id;
+      result.list.push_back(std::move(concern));
+    }
+  }
+
+  /// The result is valid until the next call.
+  const SourceOrigins& origins_of_source(const std::string& id) {
+    if (const auto known = source_origins_.find(id); known != source_origins_.end()) return known->second;
+    const ledger::Transaction records(state_);
+    SourceOrigins found;
+    if (const auto import = is_certificate_id(id) ? records.find<v1::CertificateRecord>(id) : std::nullopt) {
+      found.origins = ledger::origins_of(*import);
+      found.receipt_day = first_receipt_day(*import);
+      for (const v1::Source& source : import->sources()) found.sources.push_back(source.number());
+    } else if (const auto lot = records.find<v1::LotRecord>(id)) {
+      found.origins = ledger::origins_of(*lot);
+    }
+    if (source_origins_.size() >= kRememberedSourcesMax) source_origins_.clear();
+    return source_origins_.emplace(id, std::move(found)).first->second;
+  }
+
+  /// Follows the sources of unknown origin, or all, breadth first. Tests the origins that the certificate does not
+  /// list.
+  void add_hidden_origins(const v1::CertificateRecord& certificate, bool follows_all, Concerns& result) {
+    std::deque<std::string> queue;  // Appending to a deque keeps references to its entries valid.
+    std::set<std::string> seen;
+    const auto enqueue = [&](const std::string& id) {
+      if (is_holder_code(id) && seen.insert(id).second) queue.push_back(id);
+    };
+    for (const v1::Source& source : certificate.sources()) enqueue(source.number());
+    std::set<std::string> tested = origin_names(ledger::origins_of(certificate));
+    for (std::size_t next = 0; next < queue.size(); ++next) {
+      if (next == kMixedSourcesMax) throw RecordUnavailable{};
+      const std::string& id = queue[next];
+      const SourceOrigins& source = origins_of_source(id);
+      if (follows_all || source.origins.has_unknown) std::ranges::for_each(source.sources, enqueue);
+      for (const std::string& origin : origin_names(source.origins))
+        if (tested.insert(origin).second)
+          if (auto concern = find_hidden_origin(rules(), certificate, origin))
+            admit({{*std::move(concern), ledger::key_of<v1::CertificateRecord>(id)}}, true, result);
+    }
+  }
+
+  const StateReader& state_;
+  const TimeMs now_;
+  const Audience audience_;
+  std::optional<RulesView> rules_;
+  std::uint64_t note_work_bytes_ = 0;
+  std::map<std::string, SourceOrigins> source_origins_;
+};
+
+Assessor::Assessor(const StateReader& state, TimeMs now, Audience audience)
+    : search_(std::make_unique<Search>(state, now, std::move(audience))) {}
+
+Assessor::~Assessor() = default;
+
+Concerns Assessor::of(const v1::CertificateRecord& certificate) {
+  return search_->of_certificate(certificate);
+}
+
+Concerns Assessor::own(const v1::CertificateRecord& certificate) {
+  return search_->of_certificate(certificate, false);
+}
+
+Concerns Assessor::of(const v1::LotRecord& lot) {
+  return search_->of_other(lot, lot.lot());
+}
+
+Concerns Assessor::of(const v1::LicenceRecord& licence) {
+  Findings findings;
+  if (licence.revoked_ms() != 0)
+    findings.push_back({make_concern(
+        "licence_revoked", ConcernLevel::kCheck, licence.participant(), licence.revoked_ms(),
+        {{"participant", licence.participant()}, {"licence", licence.id()}, {"cause", licence.cause()}})});
+  if (licence.cancelled())
+    findings.push_back({make_concern("licence_cancelled", ConcernLevel::kCheck, licence.participant(), 0,
+                                     {{"participant", licence.participant()}, {"licence", licence.id()}})});
+  return search_->of_other(licence, licence.id(), std::move(findings));
+}
+
+Concerns Assessor::of(const v1::TradeNoteRecord& note) {
+  return search_->of_other(note, note.id());
+}
+
+Concerns Assessor::of_id(const std::string& id) {
+  return search_->of_id(id);
+}
+
+Concerns Assessor::of_draft(const v1::CertificateRecord& draft) {
+  return search_->of_draft(draft);
+}
+
+}  // namespace kimberlite::facts

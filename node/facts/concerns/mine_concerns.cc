@@ -1,0 +1,83 @@
+#include "node/facts/concerns/mine_concerns.h"
+
+#include <algorithm>
+#include <string>
+
+#include "node/ledger/certificate/barred_shipment.h"
+#include "node/ledger/certificate/ship.h"
+#include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/closed_areas.h"
+#include "node/ledger/state_key.h"
+#include "proto/base/civil_time.h"
+
+namespace kimberlite::facts {
+namespace {
+
+/// A certificate can name only one zone, so one mine in it suffices, unless a measure excludes another mine's area.
+const ledger::MinedGoods* mine_outside_zone(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                                            const std::vector<ledger::MinedGoods>& mines) {
+  const auto may_be_in = [&](const ledger::MinedGoods& mine, const std::string& zone) {
+    return mine.area.empty() || ledger::is_same_area(certificate.exporter(), mine.area, zone);
+  };
+  if (certificate.zone().empty()) return nullptr;
+  if (std::ranges::none_of(mines, [&](const auto& mine) { return may_be_in(mine, certificate.zone()); }))
+    return &mines.front();
+  const auto measure = ledger::partial_export(context, certificate.exporter());
+  if (!measure) return nullptr;
+  for (const ledger::MinedGoods& mine : mines)
+    if (!may_be_in(mine, certificate.zone()) &&
+        std::ranges::none_of(measure->zones(), [&](const std::string& zone) { return may_be_in(mine, zone); }))
+      return &mine;
+  return nullptr;
+}
+
+/// A closure that began after an entry does not concern it, even if it covers the entry's local date.
+bool was_area_closed(const v1::ClosedAreasRecord& areas, const std::string& area, std::int32_t day, TimeMs entered) {
+  const v1::AreaClosure* closure = ledger::closure_on_day(areas, area, day);
+  return closure != nullptr && closure->from_ms() < entered.value;
+}
+
+void find_mining_in_closure(const ledger::Context& context, const std::string& participant,
+                            const std::vector<ledger::MinedGoods>& mines, Findings& findings) {
+  if (participant.empty() || std::ranges::all_of(mines, [](const auto& mine) { return mine.area.empty(); })) return;
+  const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, participant);
+  const auto mine = std::ranges::find_if(
+      mines, [&](const auto& one) { return was_area_closed(areas, one.area, one.mined_day, one.noted_at); });
+  if (mine == mines.end()) return;
+  findings.push_back(
+      {make_concern("mined_in_closure", ConcernLevel::kCheck, "", 0, {{"record", mine->note}, {"area", mine->area}}),
+       ledger::key_of<v1::LicenceRecord>(mine->licence)});
+}
+
+}  // namespace
+
+ledger::NoteDraws noted_draws(const ledger::Transaction& records, const v1::CertificateRecord& certificate) {
+  if (certificate.basis() != v1::BASIS_PRODUCTION) return {};
+  const auto note = ledger::find_export_note(records, certificate);
+  return note && note->released_ms() == 0 ? note->sources() : ledger::NoteDraws();
+}
+
+void find_shipment_in_closure(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                              const std::vector<ledger::MinedGoods>& mines, Findings& findings) {
+  const auto area = ledger::area_closed_at_shipment(context, certificate, mines);
+  if (!area) return;
+  findings.push_back({make_concern("shipped_in_closure", ConcernLevel::kCheck, "", 0, {{"area", *area}}),
+                      ledger::key_of<v1::ClosedAreasRecord>(certificate.exporter())});
+}
+
+void find_contradictions(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                         const std::vector<ledger::MinedGoods>& mines, Findings& findings) {
+  if (mines.empty()) return;
+  if (const ledger::MinedGoods* mine = mine_outside_zone(context, certificate, mines))
+    findings.push_back({make_concern("zone_differs", ConcernLevel::kCheck, "", 0,
+                                     {{"zone", certificate.zone()}, {"record", mine->note}, {"area", mine->area}}),
+                        ledger::key_of<v1::LicenceRecord>(mine->licence)});
+  const std::int32_t shipped = ledger::day_of_shipment(certificate);
+  const auto later = std::ranges::find_if(mines, [&](const auto& mine) { return mine.mined_day > shipped; });
+  if (shipped != 0 && later != mines.end())
+    findings.push_back({make_concern("mined_after_export", ConcernLevel::kCheck, "", 0, {{"record", later->note}}),
+                        ledger::key_of<v1::TradeNoteRecord>(later->note)});
+  find_mining_in_closure(context, certificate.exporter(), mines, findings);
+}
+
+}  // namespace kimberlite::facts

@@ -1,0 +1,25 @@
+// Compares a certificate with the mines to which its export note leads. Not thread-safe, like the context.
+#pragma once
+
+#include <vector>
+
+#include "kimberlite/v1/state.pb.h"
+#include "node/facts/concerns/finding.h"
+#include "node/ledger/context.h"
+#include "node/ledger/controls/mines.h"
+
+namespace kimberlite::facts {
+
+/// Returns the draws of the export note that covers the certificate's goods, if any.
+ledger::NoteDraws noted_draws(const ledger::Transaction& records, const v1::CertificateRecord& certificate);
+
+/// Appends a concern if the goods left while their zone, or the area of one of the mines, was closed.
+void find_shipment_in_closure(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                              const std::vector<ledger::MinedGoods>& mines, Findings& findings);
+
+/// Appends a concern for each of these that the mines contradict: the certificate's zone, its date of shipment, and its
+/// exporter's closures. Skips those that the certificate does not state.
+void find_contradictions(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                         const std::vector<ledger::MinedGoods>& mines, Findings& findings);
+
+}  // namespace kimberlite::facts

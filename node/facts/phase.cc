@@ -1,0 +1,22 @@
+#include "node/facts/phase.h"
+
+#include <algorithm>
+
+#include "proto/messages/schema.h"
+
+namespace kimberlite::facts {
+
+bool is_in_phase(const v1::CertificateRecord& certificate, std::initializer_list<Phase> phases) {
+  return std::ranges::any_of(kPhases, [&](const auto& row) {
+    return row.first == certificate.state() && std::ranges::count(phases, row.second) > 0;
+  });
+}
+
+bool is_in_phase(std::string_view state, std::initializer_list<Phase> phases) {
+  return std::ranges::any_of(kPhases, [&](const auto& row) {
+    return std::ranges::count(phases, row.second) > 0 &&
+           value_name(*v1::CertificateState_descriptor()->FindValueByNumber(row.first)) == state;
+  });
+}
+
+}  // namespace kimberlite::facts

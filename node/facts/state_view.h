@@ -1,0 +1,33 @@
+// Views of the ledger's state that filter or overlay another state. Thread-safe if the function is.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "proto/state/state_reader.h"
+
+namespace kimberlite::facts {
+
+/// A state whose records come from a function.
+class StateView final : public StateReader {
+ public:
+  using Get = std::function<std::optional<std::string>(std::string_view)>;
+  explicit StateView(Get read) : read_(std::move(read)) {}
+  [[nodiscard]] std::optional<std::string> get(std::string_view key) const override { return read_(key); }
+
+ private:
+  const Get read_;
+};
+
+/// Returns `state` with the changes of a dry run. REQUIRES: both arguments outlive the result.
+inline StateView state_with(const StateReader& state, const StateChanges& changes) {
+  return StateView([&state, &changes](std::string_view key) {
+    const auto change = changes.find(key);
+    return change == changes.end() ? state.get(key) : change->second;
+  });
+}
+
+}  // namespace kimberlite::facts
