@@ -89,8 +89,8 @@ std::vector<WorkbookColumn> workbook_columns() {
       {"Mining zone (ledger)", kText, "zone"},
       {"Seals (ledger)", kText, list_sql("seals", "l.value")},
       // A record from paper has its date of issue in place of a date of shipment.
-      {"Date shipped (ledger)", kDate, "iif(printed_number IS NULL, coalesce(ship_date, date(shipped)), NULL)"},
-      {"Date received (ledger)", kDate, "coalesce(receipt_date, date(received))"},
+      {"Date shipped (ledger)", kDate, "iif(printed_number IS NULL, export_date, NULL)"},
+      {"Date received (ledger)", kDate, "import_date"},
       {"Receiving office (ledger)", kText, "receiving_body"},
       {"Carats received (ledger)", kHundredths, "iif(received IS NULL, NULL, received_centicarats)"},
       {"US dollars received (ledger)", kHundredths, "iif(received IS NULL, NULL, received_value_cents)"},

@@ -15,6 +15,7 @@
 #include "kimberlite/v1/confidential.pb.h"
 #include "kimberlite/v1/corrections.pb.h"
 #include "node/access/dollar_fields.h"
+#include "node/tables/fact_columns.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/messages/schema.h"
@@ -192,12 +193,6 @@ std::string_view sql_type_of(ColumnForm form) {
   return form == ColumnForm::kOptionalNumber ? "INTEGER NULL" : "TEXT";
 }
 
-std::vector<std::string> names_of(const MessageTable& table) {
-  std::vector<std::string> names = table.keys;
-  for (const Column& column : table.columns) names.push_back(column.name);
-  return names;
-}
-
 }  // namespace
 
 std::vector<MessageTable> tables_of(const Descriptor& type, const std::string& name,
@@ -229,6 +224,7 @@ std::string create_statement(const MessageTable& table) {
     keys.push_back("\"" + key + "\"");
   }
   for (const Column& column : table.columns) add(column.name, sql_type_of(column.form));
+  for (const FactColumn& fact : table.facts) add(std::string(fact.name), fact.sql_type);
   return "CREATE TABLE \"" + table.name + "\" (" + absl::StrJoin(columns, ", ") + ", PRIMARY KEY (" +
          absl::StrJoin(keys, ", ") + ")) WITHOUT ROWID";
 }
@@ -236,18 +232,17 @@ std::string create_statement(const MessageTable& table) {
 // An existing row is updated rather than replaced, and only if a value differs. Triggers therefore see the old values,
 // and unchanged list entries cause no writes.
 std::string insert_statement(const MessageTable& table, const std::string& select) {
-  std::vector<std::string> names;
-  for (const std::string& name : names_of(table)) names.push_back("\"" + name + "\"");
-
   std::string changes;
   std::string differs;
-  for (const Column& column : table.columns) {
-    const std::string name = "\"" + column.name + "\"";
+  const auto add = [&](std::string_view column) {
+    const std::string name = "\"" + std::string(column) + "\"";
     absl::StrAppend(&changes, changes.empty() ? "UPDATE SET " : ", ", name, " = excluded.", name);
     absl::StrAppend(&differs, differs.empty() ? " WHERE " : " OR ", name, " IS NOT excluded.", name);
-  }
-  return "INSERT INTO \"" + table.name + "\" (" + absl::StrJoin(names, ", ") + ") " + select + " ON CONFLICT (" +
-         absl::StrJoin(table.keys, ", ") + ") DO " + (changes.empty() ? "NOTHING" : changes + differs);
+  };
+  for (const Column& column : table.columns) add(column.name);
+  for (const FactColumn& fact : table.facts) add(fact.name);
+  return "INSERT INTO \"" + table.name + "\" " + select + " ON CONFLICT (" + absl::StrJoin(table.keys, ", ") + ") DO " +
+         (changes.empty() ? "NOTHING" : changes + differs);
 }
 
 void add_entry(RowBatch& rows, const MessageTable& table, const Message& message, int index, ZeroPrice zero) {
@@ -260,6 +255,7 @@ void add_entry(RowBatch& rows, const MessageTable& table, const Message& message
 void add_message(RowBatch& rows, const MessageTable& table, const Message& message, ZeroPrice zero) {
   const Reflection* reflection = message.GetReflection();
   for (const Column& column : table.columns) add_column(rows, reflection, &message, column, zero);
+  for (const FactColumn& fact : table.facts) fact.add(rows, message);
 }
 
 }  // namespace kimberlite::tables

@@ -7,9 +7,11 @@
 
 #include <google/protobuf/descriptor.h>
 
+#include <span>
 #include <string>
 #include <vector>
 
+#include "node/tables/fact_columns.h"
 #include "node/tables/writing/row_batch.h"
 
 namespace google::protobuf {
@@ -49,6 +51,7 @@ struct MessageTable {
   std::vector<std::string> keys;  ///< The primary key columns, which precede the message's columns.
   std::vector<Column> columns;
   const google::protobuf::FieldDescriptor* entries{};  ///< The repeated field that the table holds, or null.
+  std::span<const FactColumn> facts = fact_columns(name);
 };
 
 /// Returns the table of a message, followed by the tables of its repeated fields.

@@ -368,6 +368,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"public_citations", kInternalView},
     {"public_dollars", kInternalView},
     {"public_reports", kInternalView},
+    {"ranked_parameter_changes", kInternalView},
     {"receipts_in_declared_stock", kInternalView},
     {"received_stock", kInternalView},
     {"recent_proposals", kLookupView},

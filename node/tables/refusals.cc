@@ -6,6 +6,7 @@
 #include <absl/strings/str_replace.h>
 
 #include "kimberlite/v1/envelope.pb.h"
+#include "node/tables/sql_shorthands.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/reason.h"
 #include "proto/messages/event.h"
@@ -25,8 +26,7 @@ constexpr const char* kOwnTable =
 constexpr const char* kOwnViews =
     "CREATE TEMP VIEW refusals AS SELECT at, party, public_key, action, number, reason, envelope_id FROM seen.refusals;"
     "CREATE TEMP VIEW refusals_odd AS "
-    "WITH dated AS (SELECT *, substr(at, 1, 4) || 'Q' || ((CAST(substr(at, 6, 2) AS INTEGER) + 2) / 3) AS quarter"
-    "               FROM seen.refusals) "
+    "WITH dated AS (SELECT *, quarter_of(at) AS quarter FROM seen.refusals) "
     "SELECT 'A11' AS indicator, substr(number, 1, instr(number, '-') - 1) AS subject, quarter AS period,"
     "       'numbers_used_again' AS quantity, CAST(count(*) AS TEXT) AS value, group_concat(DISTINCT number) AS detail "
     "FROM dated WHERE reason = 'DUPLICATE_NUMBER' GROUP BY 2, 3 "
@@ -84,7 +84,7 @@ Result<bool> add_refusals(Database& ledger, const std::filesystem::path& file) {
       "CREATE TEMP VIEW refusals_a24" +
       absl::StrReplaceAll(a24.text(0).substr(kCreate.size()),
                           {{"incidents_reports", "(SELECT party AS reporter, at FROM seen.refusals)"}});
-  TRY(ledger.run(bursts + ";" + kOwnViews));
+  TRY(ledger.run(bursts + ";" + expand_shorthands(kOwnViews)));
   return true;
 }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "node/tables/audiences.h"
+#include "node/tables/fact_columns.h"
 #include "node/tables/schema_objects.h"
 #include "node/tables/table_policy.h"
 
@@ -60,10 +61,10 @@ std::string with_own_price(const std::string& table, const std::string& column, 
 }
 
 /// Returns a select list for `table` in which the hidden columns are NULL. A column is hidden if the reader may not see
-/// it, or if the access policy does not list it.
+/// it, or if the access policy does not list it. Fact columns stay, because the views need them.
 Result<Projection> projection_of(Database& database, const std::string& table, AccessScope scope,
                                  bool adds_own_prices) {
-  TRY_ASSIGN(auto statement, database.prepare("SELECT name, pk FROM pragma_table_info(?, 'main')"));
+  TRY_ASSIGN(auto statement, database.prepare("SELECT name, pk FROM pragma_table_xinfo(?, 'main')"));
   std::vector<std::string> names;
   std::vector<std::string> keys;
   auto more = statement.bind(0, std::string_view(table)).step();
@@ -79,7 +80,7 @@ Result<Projection> projection_of(Database& database, const std::string& table, A
   std::vector<std::string> columns;
   for (const std::string& name : names) {
     std::string replacement;
-    if (Visibility(scope).column_access(table, name) != ColumnAccess::kVisible) {
+    if (Visibility(scope).column_access(table, name) != ColumnAccess::kVisible && !is_fact_column(table, name)) {
       replacement = "NULL";
       if (std::ranges::find(keys, name) != keys.end()) projection.hides_key = true;
     } else if (has_own_rows && is_dollar_column(table, name)) {

@@ -9,6 +9,7 @@
 
 #include "node/tables/schema_tables.h"
 #include "node/tables/schema_views.h"
+#include "node/tables/sql_shorthands.h"
 #include "node/tables/value_tables.h"
 #include "node/tables/views.h"
 #include "proto/base/assert.h"
@@ -36,7 +37,7 @@ std::string build_schema_sql() {
     for (const MessageTable& table : event_tables(kind)) all += create_statement(table) + ";";
   all += value_tables_schema();
   all += schema_views();
-  for (const std::string_view view : kViews) all += view;
+  for (const std::string_view view : kViews) all += expand_shorthands(std::string(view));
   return all;
 }
 

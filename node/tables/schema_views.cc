@@ -170,7 +170,7 @@ std::string review_terms() {
 
 /// Returns the view `parameters_now`. Parameter changes are stored in the order of their adoption. As in the ledger
 /// rules, the change that took effect last applies. On equal dates, and under old rules versions, the last stored
-/// change that has taken effect applies.
+/// change that has taken effect applies. `ranked_parameter_changes` gives that order for any time.
 std::string parameters_now() {
   std::vector<std::string> columns;
   const google::protobuf::Descriptor& parameters = *v1::Parameters::descriptor();
@@ -179,12 +179,13 @@ std::string parameters_now() {
     columns.push_back(
         absl::StrCat("  coalesce(max(iif(parameter = '", name, "', value, NULL)), parameters_", name, ") AS ", name));
   }
-  return "CREATE VIEW parameters_now AS SELECT\n" + absl::StrJoin(columns, ",\n") +
-         "\nFROM network LEFT JOIN (\n"
-         "  SELECT parameter, value, row_number() OVER (PARTITION BY parameter\n"
-         "    ORDER BY iif(parameter_changes_by_date, julianday(\"from\"), 0) DESC, entry DESC) AS place\n"
-         "  FROM network_parameter_changes, tables, rules_features WHERE julianday(\"from\") <= julianday(clock)\n"
-         ") ON place = 1 GROUP BY key;";
+  return "CREATE VIEW ranked_parameter_changes AS SELECT parameter, value, julianday(\"from\") AS since,\n"
+         "  row_number() OVER (ORDER BY iif(parameter_changes_by_date, julianday(\"from\"), 0), entry) AS rank\n"
+         "FROM network_parameter_changes, rules_features;"
+         "CREATE VIEW parameters_now AS SELECT\n" +
+         absl::StrJoin(columns, ",\n") +
+         "\nFROM network LEFT JOIN (SELECT parameter, value, max(rank) FROM ranked_parameter_changes, tables\n"
+         "  WHERE since <= julianday(clock) GROUP BY parameter) GROUP BY key;";
 }
 
 /// Returns the view `rules_features`: one row, with a column for each feature that is true if the network's rules

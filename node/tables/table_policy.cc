@@ -5,6 +5,7 @@
 #include <ranges>
 #include <string>
 
+#include "node/tables/fact_columns.h"
 #include "proto/base/assert.h"
 
 namespace kimberlite::tables {
@@ -63,7 +64,7 @@ bool Visibility::has_table(std::string_view table) const {
 }
 
 ColumnAccess Visibility::column_access(std::string_view table, std::string_view column) const {
-  if (!scope_) return ColumnAccess::kVisible;
+  if (!scope_) return is_fact_column(table, column) ? ColumnAccess::kAbsent : ColumnAccess::kVisible;
   const TablePolicy* policy = find_table_policy(table);
   if (policy == nullptr) return ColumnAccess::kAbsent;
   if (contains_word(policy->dollar_columns, column))

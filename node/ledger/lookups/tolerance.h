@@ -12,9 +12,11 @@ namespace kimberlite::ledger {
 
 class WeightTolerance {
  public:
+  WeightTolerance(std::int32_t basis_points, bool has_minimum)
+      : basis_points_(basis_points), centicarats_min_(has_minimum ? 1 : 0) {}
   WeightTolerance(const v1::Parameters& parameters, std::uint32_t rules_version)
-      : basis_points_(parameters.tolerance_basis_points()),
-        centicarats_min_(has_feature(rules_version, RulesFeature::kMinimumTolerance) ? 1 : 0) {}
+      : WeightTolerance(parameters.tolerance_basis_points(),
+                        has_feature(rules_version, RulesFeature::kMinimumTolerance)) {}
 
   [[nodiscard]] bool is_above(std::int64_t weight, std::int64_t reference) const {
     return exceeds_tolerance(weight, reference, basis_points_) && weight - centicarats_min_ > reference;

@@ -8,6 +8,7 @@
 
 #include "node/office/companies.h"
 #include "node/runtime/mail/key_news.h"
+#include "node/tables/sql_shorthands.h"
 
 namespace kimberlite::runtime::mail {
 namespace {
@@ -106,7 +107,7 @@ WHERE state = 'applied'
 UNION ALL
 SELECT d.key, 'presented_twice', height FROM signed k
 CROSS JOIN duplicate_certificates d ON unpadded = printf('%.3s%d', about, substr(about, 4))
-WHERE k.state = 'applied' AND after_state IS NOT NULL AND coalesce(before_state, 'voided') IN ('voided', 'expired'))";
+WHERE k.state = 'applied' AND after_state IS NOT NULL AND coalesce(before_state, 'voided') IN states_in(unused))";
 
 constexpr std::string_view kTasksQuery =
     "SELECT about, duty_id, page, record IS 'correction' FROM today WHERE participant = ? ORDER BY about, duty_id";
@@ -193,7 +194,7 @@ Result<void> add_news(const NewsSources& sources, const tables::Statement& row, 
 Result<void> add_task_news(const NewsSources& sources, std::uint64_t first_index,
                            const std::function<bool(Height)>& is_recent, NewsBatch& batch) {
   const std::string_view participant = sources.participant;
-  TRY_ASSIGN(auto causes, sources.ledger.prepare_cached(kTaskCausesQuery));
+  TRY_ASSIGN(auto causes, sources.ledger.prepare_cached(tables::expand_shorthands(kTaskCausesQuery)));
   causes.bind(0, static_cast<std::int64_t>(first_index)).bind(1, static_cast<std::int64_t>(batch.next_index));
   causes.bind(2, participant);
   std::map<std::pair<std::string, std::string>, Height> started;

@@ -9,9 +9,11 @@
 
 #include "node/custody/ancestry.h"
 #include "node/custody/holdings.h"
+#include "node/facts/phase.h"
 #include "node/tables/custody/table_records.h"
 #include "node/tables/custody/trade_tables.h"
 #include "node/tables/custody/whole_trade.h"
+#include "node/tables/sql_shorthands.h"
 #include "proto/base/formats.h"
 
 namespace kimberlite::tables {
@@ -29,10 +31,13 @@ class HoldingRows final : public RowSource {
 
   /// Finds the rows. Call it once.
   Result<void> find(Database& database, const Followed& followed) {
+    std::map<std::string_view, bool> by_state;
     std::vector<bool> is_in_use;
     for (const std::uint32_t number : trade_.facts) {
-      const std::string_view state = facts_[number].state;
-      is_in_use.push_back(state != "voided" && state != "expired" && state != "returned" && state != "replaced");
+      const auto [known, is_new] = by_state.try_emplace(facts_[number].state);
+      if (is_new)
+        known->second = !facts::is_in_phase(known->first, {facts::kUnused, facts::kReturned, facts::kReplaced});
+      is_in_use.push_back(known->second);
     }
     TRY(mark_unreleased(database, is_in_use));
     const bool follows_origin = followed.kind == Followed::Kind::kOrigins;
@@ -126,9 +131,9 @@ class HoldingRows final : public RowSource {
   /// A certificate that has ended keeps the carats of its export note until they are released.
   Result<void> mark_unreleased(Database& database, std::vector<bool>& is_in_use) {
     constexpr const char* kSql = R"(
-        SELECT key, replaces FROM certificates WHERE state IN ('voided', 'expired', 'returned')
+        SELECT key, replaces FROM certificates WHERE state IN states_in(unused, returned)
           AND (replaces IS NOT NULL OR key IN (SELECT key FROM export_notes)))";
-    TRY_ASSIGN(Statement ended, database.prepare(kSql));
+    TRY_ASSIGN(Statement ended, database.prepare(expand_shorthands(kSql)));
     TableRecords records(database);
     for (;;) {
       TRY_ASSIGN(const bool has_row, ended.step());

@@ -56,8 +56,7 @@ WITH places AS (
 ), far(exporter, basis, n, median, least, most) AS (
   SELECT *, 0, median / 4 FROM middle WHERE median > 0 UNION ALL SELECT *, 4 * median, 1e18 FROM middle
 )
-SELECT 'A07' AS indicator, number AS subject,
-       substr(issued, 1, 4) || 'Q' || ((CAST(substr(issued, 6, 2) AS INTEGER) + 2) / 3) AS period,
+SELECT 'A07' AS indicator, number AS subject, quarter_of(issued) AS period,
        'usd_per_carat' AS quantity, printf('%.2f', value_cents * 1.0 / weight_centicarats) AS value,
        'the middle of ' || n || ' certificates of ' || f.exporter || ' is ' || printf('%.2f', median) ||
          coalesce((SELECT '; confidential values left out: ' || certificates FROM odd_prices u
@@ -73,7 +72,7 @@ CREATE VIEW a09 AS
 SELECT 'A09' AS indicator, e.importer AS subject, substr(at, 1, 4) AS period, 'unconfirmed_over_clock' AS quantity,
        CAST(count(*) AS TEXT) AS value, 'importer side' AS detail
 FROM certificates c INDEXED BY certificates_by_state CROSS JOIN exports e ON e.number = c.key
-WHERE c.state IN ('shipped', 'arrived', 'held') AND days_awaited > (SELECT confirmation_clock_days FROM parameters_now)
+WHERE c.state IN states_in(under_way) AND days_awaited > (SELECT confirmation_clock_days FROM parameters_now)
 GROUP BY e.importer, substr(at, 1, 4);
 
 -- A10: gaps in a series of certificate numbers. The exporter should be asked for the unused blank forms. A number
@@ -105,8 +104,7 @@ WHERE missing > 0;
 
 -- A13: shipments that took 20 days or more to arrive. The transit time is known only if both sides were connected.
 CREATE VIEW a13 AS
-SELECT 'A13' AS indicator, number AS subject,
-       substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS period,
+SELECT 'A13' AS indicator, number AS subject, export_quarter AS period,
        'transit_days' AS quantity, CAST(CAST(julianday(arrived) - julianday(shipped) AS INTEGER) AS TEXT) AS value, '' AS detail
 FROM certificates
 WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20

@@ -4,7 +4,7 @@
 
 -- A36: a correction that changes the weight of a certificate or a note or, failing that, of a receipt.
 CREATE VIEW a36 AS
-SELECT 'A36' AS indicator, subject, substr(ended, 1, 4) || 'Q' || ((substr(ended, 6, 2) + 2) / 3) AS period,
+SELECT 'A36' AS indicator, subject, quarter_of(ended) AS period,
        'corrected_weight_pct' AS quantity, printf('%.2f', 100.0 * (new - old) / old) AS value,
        printf('%s: from %.2f to %.2f carats', key, old / 100.0, new / 100.0) AS detail,
        new / 100.0 AS observed, old / 100.0 AS baseline, key AS first_number
@@ -22,7 +22,7 @@ WHERE old > 0 AND new > 0 AND 100.0 * abs(new - old) / old >= (SELECT watch FROM
 -- certificate that is recorded late. The age of a licence from before rules version 5 is unknown.
 CREATE VIEW a37 AS
 SELECT 'A37' AS indicator, iif(after_state IS NULL, participant, about) AS subject,
-       substr(ended, 1, 4) || 'Q' || ((substr(ended, 6, 2) + 2) / 3) AS period, 'correction_days' AS quantity,
+       quarter_of(ended) AS period, 'correction_days' AS quantity,
        printf('%d', julianday(proposed) - julianday(coalesce(entered, after_ship_date))) AS value,
        key || ' by ' || participant AS detail, key AS first_number
 FROM corrections WHERE state = 'applied' AND late AND coalesce(entered, after_ship_date) IS NOT NULL;
@@ -35,14 +35,14 @@ SELECT indicator, participant AS subject, quarter AS period, 'corrections_pct' A
 FROM indicators, (
   SELECT *, (SELECT coalesce(sum(certificates), 0) FROM sums s
              WHERE what IN ('export', 'import') AND s.participant = k.participant AND period = quarter) AS shipments
-  FROM (SELECT participant, substr(ended, 1, 4) || 'Q' || ((substr(ended, 6, 2) + 2) / 3) AS quarter, count(*) AS made
+  FROM (SELECT participant, quarter_of(ended) AS quarter, count(*) AS made
         FROM corrections WHERE state = 'applied' GROUP BY participant, quarter) k
 )
 WHERE indicator = 'A38' AND made >= CAST(minimum AS INTEGER) AND 100 * made >= watch * shipments;
 
 -- A39: a correction that removes an origin.
 CREATE VIEW a39 AS
-SELECT 'A39' AS indicator, about AS subject, substr(ended, 1, 4) || 'Q' || ((substr(ended, 6, 2) + 2) / 3) AS period,
+SELECT 'A39' AS indicator, about AS subject, quarter_of(ended) AS period,
        'removed_origin_carats' AS quantity, printf('%.2f', after_weight_centicarats / 100.0) AS value,
        key || ' removed ' || group_concat(o.value, '; ') AS detail, key AS first_number
 FROM corrections_removed_origins o CROSS JOIN certificate_corrections USING (key) GROUP BY key;
@@ -50,7 +50,7 @@ FROM corrections_removed_origins o CROSS JOIN certificate_corrections USING (key
 -- A40: a shipment that the exporter alone cancelled, undid or redirected. If the goods did leave, its carats can cover
 -- a second parcel.
 CREATE VIEW a40 AS
-SELECT 'A40' AS indicator, about AS subject, substr(ended, 1, 4) || 'Q' || ((substr(ended, 6, 2) + 2) / 3) AS period,
+SELECT 'A40' AS indicator, about AS subject, quarter_of(ended) AS period,
        iif(after_shipped IS NULL, 'cancelled_carats', 'redirected_carats') AS quantity,
        printf('%.2f', before_weight_centicarats / 100.0) AS value,
        key || ': ' || change || ', was bound for ' || before_importer AS detail, key AS first_number
@@ -58,7 +58,7 @@ FROM one_sided_corrections WHERE after_shipped IS NULL OR after_importer <> befo
 
 -- A41: a re-export that lacks an origin of its sources.
 CREATE VIEW a41 AS
-SELECT 'A41' AS indicator, number AS subject, substr(issued, 1, 4) || 'Q' || ((substr(issued, 6, 2) + 2) / 3) AS period,
+SELECT 'A41' AS indicator, number AS subject, quarter_of(issued) AS period,
        'lacking_origin_carats' AS quantity, printf('%.2f', weight_centicarats / 100.0) AS value,
        'lacks ' || origins || '; see ' || source || iif(allocated, ' (allocated, not tracked)', '') AS detail,
        source AS first_number
@@ -67,7 +67,7 @@ FROM reexports_lacking_origins;
 -- A42: a record whose weight was raised after its exporter had connected, until the exporter attests it. From rules
 -- version 5, such carats are frozen instead.
 CREATE VIEW a42 AS
-SELECT 'A42' AS indicator, key AS subject, substr(at, 1, 4) || 'Q' || ((substr(at, 6, 2) + 2) / 3) AS period,
+SELECT 'A42' AS indicator, key AS subject, quarter_of(at) AS period,
        'raised_record_carats' AS quantity, printf('%.2f', (new - old) / 100.0) AS value,
        printf('from %.2f to %.2f carats', old / 100.0, new / 100.0) AS detail,
        new / 100.0 AS observed, old / 100.0 AS baseline

@@ -62,8 +62,7 @@ FROM odd_arrivals WHERE (certificates >= 20 AND short * 50 >= certificates) OR m
 -- A18: goods of an origin that this exporter has not sent to this importer for two years. The indicator needs two years
 -- of the exporter's history on the ledger. For mixed goods, the value is the weight of the whole certificate.
 CREATE VIEW a18 AS
-SELECT 'A18' AS indicator, exporter || '/' || importer AS subject,
-       substr(shipped, 1, 4) || 'Q' || ((CAST(substr(shipped, 6, 2) AS INTEGER) + 2) / 3) AS period,
+SELECT 'A18' AS indicator, exporter || '/' || importer AS subject, export_quarter AS period,
        'new_origin_carats' AS quantity,
        printf('%.2f', weight_centicarats / 100.0) AS value, new_origin || ' on ' || number AS detail,
        number AS first_number

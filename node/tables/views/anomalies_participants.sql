@@ -3,13 +3,11 @@
 -- A04: lots and receipts from which more carats were drawn and written off than they contain.
 CREATE VIEW a04 AS
 SELECT 'A04' AS indicator, lot AS subject, '' AS period, 'carats_left' AS quantity,
-       printf('%.2f', (weight_centicarats - drawn_centicarats - written_off_centicarats) / 100.0) AS value,
-       'lot of ' || holder AS detail
-FROM lots WHERE drawn_centicarats + written_off_centicarats > weight_centicarats
+       printf('%.2f', left_centicarats / 100.0) AS value, 'lot of ' || holder AS detail
+FROM lots WHERE left_centicarats < 0
 UNION ALL
-SELECT 'A04', number, '', 'carats_left', printf('%.2f', (received_centicarats - drawn_centicarats - written_off_centicarats) / 100.0),
-       'received by ' || importer
-FROM certificates WHERE drawn_centicarats + written_off_centicarats > received_centicarats;
+SELECT 'A04', number, '', 'carats_left', printf('%.2f', left_centicarats / 100.0), 'received by ' || importer
+FROM certificates WHERE left_centicarats < 0;
 
 -- A15: an exporter whose certificate values have first digits that deviate from Benford's law, which gives the digit d
 -- a share of log10(1 + 1/d). With fewer than 500 certificates, a chi-square test must confirm the deviation.

@@ -26,21 +26,21 @@ WHERE indicator = 'A43' AND unused >= CAST(replace(minimum, ',', '') AS INTEGER)
 -- A44: a receipt that an office confirmed as an exception to a ban. A ban that was imposed or widened after a receipt
 -- never makes it one.
 CREATE VIEW a44 AS
-SELECT 'A44' AS indicator, key AS subject, substr(received, 1, 4) || 'Q' || ((substr(received, 6, 2) + 2) / 3) AS period,
+SELECT 'A44' AS indicator, key AS subject, import_quarter AS period,
        'ban_exception_carats' AS quantity, printf('%.2f', received_centicarats / 100.0) AS value,
        importer || ' accepted the goods despite its ban on ' || group_concat(b.value, '; ') AS detail
 FROM certificates_excepted_bans b CROSS JOIN certificates USING (key) WHERE received IS NOT NULL GROUP BY key;
 
 -- A45: stock that a motion added, for which only its holder vouches.
 CREATE VIEW a45 AS
-SELECT 'A45' AS indicator, holder AS subject, substr(added, 1, 4) || 'Q' || ((substr(added, 6, 2) + 2) / 3) AS period,
+SELECT 'A45' AS indicator, holder AS subject, quarter_of(added) AS period,
        'added_stock_carats' AS quantity, printf('%.2f', weight_centicarats / 100.0) AS value,
        key || ': declared stock, added by motion ' || motion || ' on ' || substr(added, 1, 10) AS detail, key AS first_number
 FROM lots WHERE added IS NOT NULL;
 
 -- A46: a large write-off that was undone, so that its carats can be re-exported again. A37 reports the late ones.
 CREATE VIEW a46 AS
-SELECT 'A46' AS indicator, participant AS subject, substr(ended, 1, 4) || 'Q' || ((substr(ended, 6, 2) + 2) / 3) AS period,
+SELECT 'A46' AS indicator, participant AS subject, quarter_of(ended) AS period,
        'restored_carats' AS quantity, printf('%.2f', before_write_off_weight_centicarats / 100.0) AS value,
        key || ' undid a write-off' AS detail, key AS first_number
 FROM corrections

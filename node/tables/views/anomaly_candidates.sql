@@ -4,8 +4,7 @@
 -- A trigger on `certificates` runs for each row, so it must read only a few others. It postpones any larger work by
 -- adding a key to a queue, whose name ends with `_due`. Each transaction ends by updating the metadata table `tables`,
 -- which fires the triggers that empty the queues.
-CREATE INDEX certificates_overdrawn ON certificates (key)
-  WHERE drawn_centicarats + written_off_centicarats > received_centicarats;
+CREATE INDEX certificates_overdrawn ON certificates (key) WHERE left_centicarats < 0;
 CREATE INDEX certificates_slow ON certificates (key)
   WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20
     AND printed_number IS NULL;
@@ -157,8 +156,7 @@ CREATE TABLE odd_returns (number TEXT PRIMARY KEY) WITHOUT ROWID;
 CREATE VIEW odd_resale AS SELECT number FROM odd_resales;
 CREATE TRIGGER odd_resale_counts INSTEAD OF INSERT ON odd_resale BEGIN
   DELETE FROM odd_resales WHERE (exporter, quarter, number) = (
-    SELECT exporter, substr(day, 1, 4) || 'Q' || ((CAST(substr(day, 6, 2) AS INTEGER) + 2) / 3), key
-    FROM (SELECT key, exporter, coalesce(ship_date, shipped) AS day FROM certificates) WHERE key = NEW.number);
+    SELECT exporter, export_quarter, key FROM certificates WHERE key = NEW.number);
   INSERT INTO odd_resales SELECT * FROM odd_resales_counted WHERE number = NEW.number;
   DELETE FROM odd_returns WHERE number = NEW.number;
   INSERT INTO odd_returns SELECT number FROM odd_returns_counted WHERE number = NEW.number;
@@ -177,12 +175,11 @@ END;
 CREATE TRIGGER odd_resales_after AFTER UPDATE ON certificates
 WHEN NEW.basis = 'reexport' AND
      (OLD.shipped, OLD.ship_date, OLD.value_cents, OLD.weight_centicarats,
-      OLD.state IN ('voided', 'expired', 'returned', 'replaced')) IS NOT
+      OLD.state IN states_in(unused, returned, replaced)) IS NOT
      (NEW.shipped, NEW.ship_date, NEW.value_cents, NEW.weight_centicarats,
-      NEW.state IN ('voided', 'expired', 'returned', 'replaced'))
+      NEW.state IN states_in(unused, returned, replaced))
 BEGIN
-  DELETE FROM odd_resales WHERE exporter = OLD.exporter AND number = OLD.key AND quarter = (
-    SELECT substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) FROM (SELECT coalesce(OLD.ship_date, OLD.shipped) AS day));
+  DELETE FROM odd_resales WHERE exporter = OLD.exporter AND number = OLD.key AND quarter = OLD.export_quarter;
   INSERT INTO odd_resales_due VALUES (NEW.key) ON CONFLICT (number) DO NOTHING;
 END;
 -- A supplement can change the average price of a receipt, so recompute the re-exports that already drew from it.

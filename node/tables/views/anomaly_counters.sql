@@ -9,7 +9,7 @@
 -- 10 and 100 carats.
 CREATE VIEW odd_issue AS
 SELECT key AS number, exporter, coalesce(issuing_body, '') AS issuing_body,
-       substr(issued, 1, 4) || 'Q' || ((CAST(substr(issued, 6, 2) AS INTEGER) + 2) / 3) AS quarter, state = 'voided' AS voided,
+       quarter_of(issued) AS quarter, state = 'voided' AS voided,
        weight_centicarats % 100 = 0 AS carats, weight_centicarats % 1000 = 0 AS tens, weight_centicarats % 10000 = 0 AS hundreds
 FROM certificates WHERE state <> 'replaced' AND printed_number IS NULL;
 CREATE VIEW odd_issues_counted AS
@@ -43,7 +43,7 @@ CREATE INDEX certificates_by_price ON certificates (exporter, basis, value_cents
 
 -- Shipped certificates and carats, by exporter, importer and month.
 CREATE VIEW odd_departure AS
-SELECT key AS number, exporter, importer, substr(coalesce(ship_date, shipped), 1, 7) AS month,
+SELECT key AS number, exporter, importer, substr(export_date, 1, 7) AS month,
        coalesce(basis, '') AS basis, min(weight_centicarats, 1000000000000) AS centicarats
 FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced' AND printed_number IS NULL;
 CREATE VIEW odd_departures_counted AS
@@ -92,7 +92,7 @@ END;
 
 -- Shipped certificates and carats, by exporter, importer, year and pair of traders.
 CREATE VIEW odd_sale AS
-SELECT key AS number, exporter, importer, substr(coalesce(ship_date, shipped), 1, 4) AS year,
+SELECT key AS number, exporter, importer, substr(export_date, 1, 4) AS year,
        coalesce(exporter_trader, '') AS exporter_trader, coalesce(importer_trader, '') AS importer_trader,
        min(weight_centicarats, 1000000000000) AS centicarats
 FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced' AND printed_number IS NULL;
@@ -107,9 +107,7 @@ CREATE TABLE odd_sales (exporter TEXT, importer TEXT, year TEXT, exporter_trader
 -- the declared amounts of only those shipments that also have a received price. If one of a received shipment's
 -- two values is unknown, both are left out, and the `unknown_` columns count the shipment and its received carats.
 CREATE VIEW odd_arrival AS
-SELECT key AS number, exporter, importer,
-       substr(coalesce(receipt_date, received, ship_date, shipped), 1, 4) || 'Q' ||
-         ((CAST(substr(coalesce(receipt_date, received, ship_date, shipped), 6, 2) AS INTEGER) + 2) / 3) AS quarter,
+SELECT key AS number, exporter, importer, coalesce(import_quarter, export_quarter) AS quarter,
        received IS NOT NULL AS certificates, state = 'confirmed_short' AS short,
        iif(shipped IS NULL OR state = 'replaced', 0, min(weight_centicarats, 1000000000000)) AS declared_centicarats,
        iif(state = 'confirmed_short', min(weight_centicarats, 1000000000000) - min(received_centicarats, 1000000000000), 0)
@@ -122,8 +120,7 @@ SELECT key AS number, exporter, importer,
        iif(received_centicarats > 0 AND NOT is_priced, min(received_centicarats, 1000000000000), 0) AS unknown_centicarats
 FROM (SELECT *, received_centicarats > 0 AND value_cents IS NOT NULL AND received_value_cents IS NOT NULL AS is_priced
       FROM certificates)
-WHERE received IS NOT NULL OR (shipped IS NOT NULL AND state NOT IN
-  ('replaced', 'pending_coapproval', 'issued', 'voided', 'expired', 'shipped', 'arrived', 'held'));
+WHERE received IS NOT NULL OR (shipped IS NOT NULL AND state NOT IN states_in(unshipped, under_way, unused, replaced));
 CREATE VIEW odd_arrivals_counted AS
 SELECT exporter, importer, quarter, sum(certificates) AS certificates, sum(short) AS short,
        sum(declared_centicarats) AS declared_centicarats, sum(missing_centicarats) AS missing_centicarats,

@@ -5,7 +5,7 @@
 
 -- Each quarter's encrypted total, with the day on which the quarter closes.
 CREATE VIEW closing_totals AS
-SELECT *, date(substr(period, 1, 4) || '-01-01', (3 * substr(period, 6)) || ' months',
+SELECT *, date(end_of_quarter(period),
                (SELECT coalesce(late_entry_days, default_late_entry_days) FROM parameters_now, rule_constants) || ' days')
             AS closes
 FROM encrypted_totals;
@@ -17,7 +17,7 @@ SELECT e.number, iif(action GLOB 'cert.*', 'export', 'import') AS flow, at, log_
        action = 'receipt.acknowledge' AND NOT EXISTS (
          SELECT 1 FROM corrections u WHERE u.about = e.number AND u.state = 'applied' AND u.ended <= e.at
            AND u.before_received IS NOT NULL AND u.after_received IS NULL) AS is_acknowledgement,
-       coalesce(r.receipt_date, at) AS day,
+       received_on(r) AS day,
        coalesce(i.weight_centicarats, k.weight_centicarats, r.weight_centicarats, a.weight_centicarats) AS centicarats
 FROM events e
 LEFT JOIN event_cert_issue i USING (log_index, position)
@@ -30,7 +30,7 @@ WHERE action IN ('cert.issue', 'cert.correct', 'receipt.confirm', 'receipt.ackno
 -- Amounts are capped as in the view `counted`.
 CREATE VIEW earlier_supplements AS
 SELECT key AS number, correction, entry, at, receipt_date, min(centicarats, 1000000000000) AS centicarats,
-       min(cents, 1000000000000) AS cents
+       min(cents, 1000000000000) AS cents, received_on(x) AS day
 FROM corrected_supplements x
 WHERE id IS NOT NULL
    OR NOT EXISTS (SELECT 1 FROM corrected_supplements y WHERE (y.key, y.entry) = (x.key, x.entry) AND y.serial < x.serial AND y.ends);
@@ -41,7 +41,7 @@ WHERE id IS NOT NULL
 -- where the view `flows` counts them. Weights are capped as in the view `counted`.
 CREATE VIEW late_goods AS
 SELECT l.participant, l.flow, booked, reversed, NOT is_supplement AS certificates,
-       coalesce(goods, (SELECT substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) FROM stated_weights s
+       coalesce(goods, (SELECT quarter_of(day) FROM stated_weights s
                         WHERE s.number = l.key AND s.flow = 'import' AND l.flow = 'import' AND at < closes
                         ORDER BY is_acknowledgement, log_index DESC, position DESC LIMIT 1), booked) AS goods,
        min(CASE WHEN delivery <> '' THEN delivery_centicarats
@@ -49,12 +49,12 @@ SELECT l.participant, l.flow, booked, reversed, NOT is_supplement AS certificate
                 WHEN is_corrected THEN iif(is_supplement, 0, k.before_received_centicarats) + iif(is_supplement, 1, -1) *
                   (SELECT coalesce(sum(s.centicarats), 0) FROM earlier_supplements s
                    WHERE s.number = l.key AND s.correction = l.correction AND (NOT is_supplement OR
-                     (s.receipt_date IS NULL AND substr(at, 1, 4) || 'Q' || ((substr(at, 6, 2) + 2) / 3) = booked)))
+                     (s.receipt_date IS NULL AND quarter_of(at) = booked)))
                 WHEN is_supplement AND reversed = '' THEN 0
                 WHEN is_supplement THEN
                   (SELECT sum(min(weight_centicarats, 1000000000000))
                    FROM events e JOIN event_receipt_supplement USING (log_index, position)
-                   WHERE e.number = l.key AND substr(at, 1, 4) || 'Q' || ((substr(at, 6, 2) + 2) / 3) = booked
+                   WHERE e.number = l.key AND quarter_of(at) = booked
                      AND NOT EXISTS (SELECT 1 FROM events u
                                      WHERE u.number = l.key AND u.action IN ('receipt.withdraw', 'cert.amend_record')
                                        AND (u.log_index, u.position) > (e.log_index, e.position) AND u.at < closes))

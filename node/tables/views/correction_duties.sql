@@ -45,7 +45,7 @@ UNION ALL
 SELECT importer, 'shipment_corrected', k.key, NULL, exporter, 'correction', 'redirected to you'
 FROM corrections k CROSS JOIN certificates c ON c.key = about
 WHERE k.state = 'applied' AND ended >= (SELECT * FROM correction_notice_start) AND after_shipped IS NOT NULL
-  AND importer = after_importer AND importer <> before_importer AND c.state IN ('shipped', 'arrived', 'held')
+  AND importer = after_importer AND importer <> before_importer AND c.state IN states_in(under_way)
   AND importer NOT IN (SELECT key FROM participants WHERE unconnected);
 
 -- Both sides learn of any other result, except for the one that gave the last signature. An importer hears only of
@@ -66,9 +66,9 @@ WHERE state = 'applied' AND ended >= (SELECT * FROM correction_notice_start) AND
   AND NOT EXISTS (SELECT 1 FROM one_sided_corrections o WHERE o.key = k.key AND o.before_importer = h.code);
 
 -- The shipments and receipts that were entered after the end of their month, and so perhaps after a report.
-CREATE INDEX certificates_shipped_late ON certificates (exporter, ship_date, shipped)
+CREATE INDEX certificates_shipped_late ON certificates (exporter, export_quarter, shipped)
   WHERE ship_date < substr(shipped, 1, 7);
-CREATE INDEX certificates_received_late ON certificates (importer, receipt_date, received)
+CREATE INDEX certificates_received_late ON certificates (importer, import_quarter, received)
   WHERE receipt_date < substr(received, 1, 7);
 
 -- The exports and imports whose reported figures differ from the ledger's, after a late entry or a correction that
@@ -100,11 +100,9 @@ FROM (
                 WHERE d.participant = s.participant AND f.flow = 'import' AND d.period = s.period),
                iif(flow = 'export',
                    (SELECT coalesce(max(shipped), '') FROM certificates
-                    WHERE exporter = s.participant AND ship_date < substr(shipped, 1, 7)
-                      AND ship_date > first_month AND ship_date < date(first_month || '-01', '3 months')),
+                    WHERE exporter = s.participant AND ship_date < substr(shipped, 1, 7) AND export_quarter = s.period),
                    (SELECT coalesce(max(+received), '') FROM certificates  -- "+" avoids the index of all receipts
-                    WHERE importer = s.participant AND receipt_date < substr(received, 1, 7)
-                      AND receipt_date > first_month AND receipt_date < date(first_month || '-01', '3 months'))),
+                    WHERE importer = s.participant AND receipt_date < substr(received, 1, 7) AND import_quarter = s.period)),
                (SELECT coalesce(max(at), '') FROM certificates_history WHERE key IN (
                   SELECT key FROM late_bookings l WHERE l.participant = s.participant AND l.flow = f.flow AND goods = s.period
                   UNION ALL
@@ -117,8 +115,7 @@ FROM (
           UNION SELECT key, 'import' FROM participants p
           WHERE EXISTS (SELECT 1 FROM certificates WHERE importer = p.key AND receipt_date < substr(received, 1, 7))) f
     JOIN first_days USING (participant)
-    JOIN (SELECT *, printf('%.4s-%02d', period, 3 * substr(period, 6) - 2) AS first_month FROM statistics) s
-      ON s.key BETWEEN f.participant || '-' || first_quarter AND f.participant || '-~'
+    JOIN statistics s ON s.key BETWEEN f.participant || '-' || first_quarter AND f.participant || '-~'
     WHERE s.version > 0 AND s.period LIKE '%Q%'
   ) r
   LIMIT -1  -- keeps SQLite from evaluating `differences` once for each mention

@@ -50,27 +50,27 @@ SELECT c.key AS number, exporter, importer, issued, weight_centicarats, allocate
        replace(group_concat(DISTINCT l.origin), ',', '; ') AS origins,
        max((SELECT max(ended) FROM corrections k WHERE about = source AND +k.state = 'applied')) AS since
 FROM odd_lacking_origins l CROSS JOIN certificates c ON c.key = l.number
-WHERE state NOT IN ('voided', 'expired', 'returned', 'replaced')
+WHERE state NOT IN states_in(unused, returned, replaced)
   AND (l.origin = 'unknown' OR l.origin IN (SELECT value FROM added_origins_origins))
 GROUP BY l.number;
 
 -- The quarters in which each corrected certificate counts or has counted, with the time of the change.
 CREATE VIEW odd_corrected_quarter AS
-SELECT number, participant, flow, substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) AS period, changed
+SELECT number, participant, flow, quarter_of(day) AS period, changed
 FROM (
   SELECT about AS number, before_exporter AS participant, 'export' AS flow,
-         coalesce(before_ship_date, before_shipped) AS day, ended AS changed
+         before_export_date AS day, ended AS changed
   FROM certificate_corrections
   UNION ALL
-  SELECT about, before_importer, 'import', coalesce(before_receipt_date, before_received), ended FROM certificate_corrections
+  SELECT about, before_importer, 'import', before_import_date, ended FROM certificate_corrections
   UNION ALL
-  SELECT about, before_importer, 'import', coalesce(x.receipt_date, at), ended
+  SELECT about, before_importer, 'import', received_on(x), ended
   FROM certificate_corrections k CROSS JOIN corrected_supplements x ON x.key = about AND x.correction = k.key
   UNION ALL
-  SELECT about, exporter, 'export', coalesce(ship_date, shipped), max(ended, shipped)
+  SELECT about, exporter, 'export', export_date, max(ended, shipped)
   FROM certificate_corrections CROSS JOIN certificates c ON c.key = about
   UNION ALL
-  SELECT about, importer, 'import', coalesce(receipt_date, received), max(ended, received)
+  SELECT about, importer, 'import', import_date, max(ended, received)
   FROM certificate_corrections CROSS JOIN certificates c ON c.key = about
 )
 WHERE day IS NOT NULL;

@@ -2,7 +2,7 @@
 CREATE VIEW draws AS
 SELECT s.key AS number, s.number AS source, s.weight_centicarats AS centicarats, c.allocated
 FROM certificates_sources s JOIN certificates c ON c.key = s.key
-WHERE c.state NOT IN ('voided', 'expired', 'returned', 'replaced');
+WHERE c.state NOT IN states_in(unused, returned, replaced);
 CREATE INDEX draws_by_source ON certificates_sources (number);
 
 -- A trader's row filter lists its certificates once for each table that a query reads. Without these indexes, `trace`
@@ -84,7 +84,7 @@ CROSS JOIN trade_notes n ON n.key = json_extract(step.value, '$[1]') CROSS JOIN 
 -- - `goods` has the weight, the drawn and the written-off carats, 1 for an allocation, and each source with its carats.
 CREATE VIEW packed_certificates_counted AS
 SELECT coalesce(issued, '') AS issued, key AS number,
-       printf('certificate,%s,%s,%s,%s,%d', (SELECT quarter FROM exports e WHERE e.number = c.key), exporter, importer, state,
+       printf('certificate,%s,%s,%s,%s,%d', iif(state = 'replaced', NULL, export_quarter), exporter, importer, state,
               received IS NOT NULL) AS facts,
        iif(allocated OR corrections OR max(weight_centicarats, coalesce(received_centicarats, 0), coalesce(drawn_centicarats, 0)) >
              (SELECT total(s.weight_centicarats) FROM certificates_sources s WHERE s.key = c.key), origins, NULL) AS origins,

@@ -9,30 +9,30 @@ WITH RECURSIVE successors(about, number, replaced_by) AS (
   WHERE key IN (SELECT about FROM corrections WHERE state = 'applied' AND before_state IS NOT NULL)
   UNION ALL
   SELECT about, c.key, c.replaced_by FROM successors s JOIN certificates c ON c.key = s.replaced_by
-), versions(certificates, number, until, place, exporter, importer, shipped, ship_date, cents, received, receipt_date,
+), versions(certificates, number, until, place, exporter, importer, shipped, export_date, cents, received, import_date,
             received_cents) AS (
-  SELECT 1, s.number, ended, CAST(substr(k.key, length(k.about) + 3) AS INTEGER), before_exporter, before_importer, before_shipped, before_ship_date,
-         before_value_cents, before_received, before_receipt_date, min(before_received_value_cents, 1000000000000) -
+  SELECT 1, s.number, ended, CAST(substr(k.key, length(k.about) + 3) AS INTEGER), before_exporter, before_importer, before_shipped, before_export_date,
+         before_value_cents, before_received, before_import_date, min(before_received_value_cents, 1000000000000) -
            (SELECT coalesce(sum(cents), 0) FROM earlier_supplements x WHERE x.number = k.about AND x.correction = k.key)
   FROM successors s CROSS JOIN corrections k USING (about)
   WHERE replaced_by IS NULL AND state = 'applied' AND before_state IS NOT NULL
   UNION ALL
-  SELECT 1, key, '~', NULL, exporter, importer, shipped, ship_date, value_cents, received, receipt_date,
+  SELECT 1, key, '~', NULL, exporter, importer, shipped, export_date, value_cents, received, import_date,
          min(received_value_cents, 1000000000000) -
            (SELECT coalesce(sum(x.value_cents), 0) FROM supplements x WHERE x.number = c.key)
   FROM certificates c WHERE key IN (SELECT number FROM successors WHERE replaced_by IS NULL)
   UNION ALL
   SELECT 0, s.number || ' ' || entry, ended, CAST(substr(k.key, length(k.about) + 3) AS INTEGER), before_exporter,
-         before_importer, NULL, NULL, NULL, at, receipt_date, cents
+         before_importer, NULL, NULL, NULL, at, day, cents
   FROM earlier_supplements s CROSS JOIN corrections k ON k.key = s.correction
   UNION ALL
-  SELECT 0, s.number || ' ' || entry, '~', NULL, exporter, importer, NULL, NULL, NULL, at, s.receipt_date, s.value_cents
+  SELECT 0, s.number || ' ' || entry, '~', NULL, exporter, importer, NULL, NULL, NULL, at, received_on(s), s.value_cents
   FROM supplements s CROSS JOIN certificates c ON c.key = s.number
 ), sides AS (
-  SELECT *, date(day, 'start of year', ((substr(day, 6, 2) + 2) / 3 * 3 + 3) || ' months') AS final
+  SELECT *, date(end_of_quarter(quarter_of(day)), '3 months') AS final
   FROM (SELECT certificates, number, flow, until, iif(flow = 'export', exporter, importer) AS participant,
                iif(flow = 'export', importer, exporter) AS partner, iif(flow = 'export', shipped, received) AS entered,
-               iif(flow = 'export', coalesce(ship_date, shipped), coalesce(receipt_date, received)) AS day,
+               iif(flow = 'export', export_date, import_date) AS day,
                iif(flow = 'export', min(cents, 1000000000000), received_cents) AS cents,
                lag(until, 1, '') OVER (PARTITION BY number, flow ORDER BY until, place) AS since
         FROM versions, (SELECT 'export' AS flow UNION ALL SELECT 'import'))
@@ -41,7 +41,7 @@ WITH RECURSIVE successors(about, number, replaced_by) AS (
   SELECT *, was_final AND sum(was_final) OVER (PARTITION BY number, flow, participant ORDER BY until) = 1 AS counts
   FROM (SELECT *, max(since, entered) < final AND final <= until AS was_final FROM sides)
 )
-SELECT participant, flow, partner, substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) AS quarter,
+SELECT participant, flow, partner, quarter_of(day) AS quarter,
        (counts - (until = '~')) * certificates AS certificates, (counts - (until = '~')) * cents AS cents
 FROM weighted;
 
@@ -63,7 +63,7 @@ WITH RECURSIVE backdated AS (
   SELECT * FROM certificates INDEXED BY certificates_backdated
   WHERE julianday(shipped) - julianday(ship_date) > 90 OR julianday(received) - julianday(receipt_date) > 90
 ), omitted AS (  -- Amounts are capped as in the view `counted`.
-  SELECT *, substr(day, 1, 4) || 'Q' || ((CAST(substr(day, 6, 2) AS INTEGER) + 2) / 3) AS quarter
+  SELECT *, quarter_of(day) AS quarter
   FROM (SELECT key AS number, exporter AS participant, importer AS partner, 'export' AS flow, ship_date AS day,
                shipped AS entered, min(value_cents, 1000000000000) AS cents
         FROM backdated WHERE state <> 'replaced'
@@ -71,13 +71,13 @@ WITH RECURSIVE backdated AS (
         SELECT key, importer, exporter, 'import', receipt_date, received, min(received_value_cents, 1000000000000) -
                (SELECT coalesce(sum(s.value_cents), 0) FROM supplements s WHERE s.number = b.key)
         FROM backdated b)
-  WHERE entered >= date(day, 'start of year', ((substr(day, 6, 2) + 2) / 3 * 3 + 3) || ' months')
+  WHERE entered >= date(end_of_quarter(quarter_of(day)), '3 months')
     AND NOT EXISTS (
       WITH RECURSIVE chain(link) AS (SELECT number UNION SELECT o.replaces FROM chain JOIN certificates o ON o.key = link)
       SELECT 1 FROM chain CROSS JOIN corrections k ON k.about = link AND k.state = 'applied' AND before_state IS NOT NULL)
 ), revalued AS (  -- Before rules version 5, `cert.correct` left no record. Its goods are dated as before any correction.
   SELECT c.exporter AS participant, e.at, iif(k.key IS NULL, c.shipped, before_shipped) AS entered,
-         iif(k.key IS NULL, coalesce(c.ship_date, c.shipped), coalesce(before_ship_date, before_shipped)) AS day,
+         iif(k.key IS NULL, c.export_date, before_export_date) AS day,
          n.value_cents - (
            SELECT coalesce(i.value_cents, r.value_cents, b.value_cents) FROM events s
            LEFT JOIN event_cert_issue i USING (log_index, position)
@@ -90,14 +90,14 @@ WITH RECURSIVE backdated AS (
   LEFT JOIN corrections k ON k.about = c.key AND k.state = 'applied' AND k.previous IS NULL
   WHERE NOT EXISTS (SELECT 1 FROM corrections p WHERE p.about = c.key AND p.envelope_id = e.envelope_id)
 ), later AS (
-  SELECT participant, substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3) AS quarter,
+  SELECT participant, quarter_of(day) AS quarter,
          CAST(total(cents) AS INTEGER) AS cents
-  FROM revalued WHERE date(day, 'start of year', ((substr(day, 6, 2) + 2) / 3 * 3 + 3) || ' months') BETWEEN entered AND at
+  FROM revalued WHERE date(end_of_quarter(quarter_of(day)), '3 months') BETWEEN entered AND at
   GROUP BY participant, quarter
 ), undone AS (  -- The confirmations and supplements that were counted, and whose record was changed too late under version 4.
   SELECT * FROM (
     SELECT c.importer AS participant, c.exporter AS partner, e.action = 'receipt.confirm' AS certificates,
-           coalesce(r.receipt_date, e.at) AS day, e.at AS entered,
+           received_on(r) AS day, e.at AS entered,
            min(coalesce(r.value_cents, s.value_cents), 1000000000000) AS cents,
            (SELECT iif(u.action = 'receipt.withdraw', NULL, u.at) FROM events u
             WHERE u.number = e.number AND u.action IN ('cert.amend_record', 'cert.void_record', 'receipt.withdraw')
@@ -109,7 +109,7 @@ WITH RECURSIVE backdated AS (
     CROSS JOIN events e ON e.number = n.number AND e.action IN ('receipt.confirm', 'receipt.supplement')
     LEFT JOIN event_receipt_confirm r USING (log_index, position)
     LEFT JOIN event_receipt_supplement s USING (log_index, position))
-  WHERE date(day, 'start of year', ((substr(day, 6, 2) + 2) / 3 * 3 + 3) || ' months') BETWEEN entered AND changed
+  WHERE date(end_of_quarter(quarter_of(day)), '3 months') BETWEEN entered AND changed
 ), bounds(first, last) AS (
   VALUES (1, 1), (1, 2), (1, 3), (1, 4), (2, 2), (2, 3), (2, 4), (3, 3), (3, 4), (4, 4)
 ), by_partner AS (
@@ -120,7 +120,7 @@ WITH RECURSIVE backdated AS (
         UNION ALL
         SELECT participant, flow, substr(quarter, 1, 4), quarter, partner, certificates, cents FROM corrected_dollars
         UNION ALL
-        SELECT participant, 'import', substr(day, 1, 4), substr(day, 1, 4) || 'Q' || ((substr(day, 6, 2) + 2) / 3), partner,
+        SELECT participant, 'import', substr(day, 1, 4), quarter_of(day), partner,
                certificates, cents
         FROM undone)
   JOIN bounds ON CAST(substr(quarter, 6) AS INTEGER) BETWEEN first AND last

@@ -20,8 +20,7 @@ WHERE (r.correction_cause IS NULL) = (h.correction IS NULL)
 -- `last_quarter`, the ledger has only the part of their trade that connected participants recorded.
 CREATE VIEW partial_coverage AS
 SELECT key AS code, unconnected, connected,
-       iif(unconnected, '9999Q4', substr(connected, 1, 4) || 'Q' || ((CAST(substr(connected, 6, 2) AS INTEGER) + 2) / 3))
-         AS last_quarter
+       iif(unconnected, '9999Q4', quarter_of(connected)) AS last_quarter
 FROM participants WHERE unconnected OR connected IS NOT NULL;
 
 -- The certificates with the following columns, which are the same for all rules versions:
@@ -63,7 +62,7 @@ FROM (
          CASE WHEN state = 'voided' THEN 'voided'
               WHEN contest_at IS NOT NULL THEN 'contested'
               WHEN EXISTS (SELECT 1 FROM certificates o WHERE o.key = c.printed_number AND +o.importer = c.importer
-                             AND +o.state NOT IN ('voided', 'expired')) THEN 'issued_again'
+                             AND +o.state NOT IN states_in(unused)) THEN 'issued_again'
               WHEN vouched_by = 'importer_only' THEN 'to_attest'
               ELSE 'attested' END AS status
   FROM partial_coverage CROSS JOIN certificates c ON exporter = code WHERE +printed_number IS NOT NULL
@@ -71,7 +70,7 @@ FROM (
   SELECT code, 'import', c.key, exporter, issue_date, weight_centicarats, state,
          CASE WHEN receipt_vouched_by = 'exporter_only' THEN 'receipt_recorded'
               WHEN received IS NOT NULL THEN 'received'
-              WHEN state IN ('shipped', 'arrived', 'held') THEN 'to_receive'
+              WHEN state IN states_in(under_way) THEN 'to_receive'
               ELSE 'not_received' END
   FROM partial_coverage CROSS JOIN certificates c ON importer = code
   WHERE unconnected OR julianday(issued) < julianday(connected) OR receipt_vouched_by = 'exporter_only');
@@ -84,8 +83,7 @@ FROM certificates INDEXED BY certificates_presented_twice WHERE presented_twice;
 
 -- A34: a recorded certificate that its exporter contests.
 CREATE VIEW a34 AS
-SELECT 'A34' AS indicator, key AS subject,
-       substr(contest_at, 1, 4) || 'Q' || ((CAST(substr(contest_at, 6, 2) AS INTEGER) + 2) / 3) AS period,
+SELECT 'A34' AS indicator, key AS subject, quarter_of(contest_at) AS period,
        'contested_carats' AS quantity, printf('%.2f', weight_centicarats / 100.0) AS value,
        printf('%.2f of %.2f carats already re-exported', drawn_centicarats / 100.0, weight_centicarats / 100.0) AS detail,
        drawn_centicarats / 100.0 AS observed, weight_centicarats / 100.0 AS baseline
@@ -93,8 +91,7 @@ FROM contested_certificates;
 
 -- A35: a printed number that is in use more than once. The period is that of the latest use.
 CREATE VIEW a35 AS
-SELECT 'A35' AS indicator, min(printed) AS subject,
-       substr(max(issued), 1, 4) || 'Q' || ((CAST(substr(max(issued), 6, 2) AS INTEGER) + 2) / 3) AS period,
+SELECT 'A35' AS indicator, min(printed) AS subject, quarter_of(max(issued)) AS period,
        'times_presented' AS quantity, CAST(count(*) AS TEXT) AS value, min(key) || ' and ' || max(key) AS detail,
        min(key) AS first_number, max(key) AS last_number
 FROM duplicate_certificates GROUP BY unpadded;

@@ -7,37 +7,27 @@
 CREATE VIEW stock_holders_counted AS SELECT code, acting FROM acting_participants;
 CREATE TABLE stock_holders (code TEXT PRIMARY KEY, acting TEXT) WITHOUT ROWID;
 
--- Nothing can be drawn from a receipt that the exporter recorded, so it is omitted. The whole balance is frozen while the
--- exporter contests the certificate, and otherwise the part that awaits its attestation, as in
--- ledger::frozen_centicarats(). `frozen` is true if nothing can be drawn. The `owner` is the trader that imported the goods.
+-- `frozen` is true if nothing can be drawn. The `owner` is the trader that imported the goods.
 CREATE VIEW received_stock AS
-SELECT acting AS participant, key AS source, exporter AS partner, origin, received AS since,
-       received_centicarats - used AS left_centicarats, origins, voucher AS vouched_by, usable <= used AS frozen,
-       importer_trader AS owner, max(received_centicarats - max(usable, used), 0) AS frozen_centicarats,
-       coalesce(receipt_date, substr(received, 1, 10)) AS received_date, NULL AS motion,
-       drawn_centicarats AS reexported_centicarats, used - drawn_centicarats AS written_off_centicarats
-FROM (SELECT *, drawn_centicarats + coalesce(written_off_centicarats, 0) AS used,
-             CASE WHEN contest_at IS NOT NULL THEN 0
-                  WHEN unattested_centicarats > 0 THEN weight_centicarats - unattested_centicarats
-                  ELSE received_centicarats END AS usable
-      FROM described_certificates)
-JOIN stock_holders ON code = importer
-WHERE +state IN ('confirmed', 'confirmed_short') AND received_centicarats > 0 AND receipt_vouched_by IS NOT 'exporter_only';
+SELECT acting AS participant, key AS source, exporter AS partner, origin, received AS since, left_centicarats, origins,
+       voucher AS vouched_by, frozen_centicarats >= left_centicarats AS frozen, importer_trader AS owner,
+       frozen_centicarats, import_date AS received_date, NULL AS motion, drawn_centicarats AS reexported_centicarats,
+       coalesce(written_off_centicarats, 0) AS written_off_centicarats
+FROM described_certificates JOIN stock_holders ON code = importer
+WHERE frozen_centicarats IS NOT NULL AND received_centicarats > 0;
 
 -- Unless a motion added it, a lot dates from the start of the ledger or from its holder's admission or connection,
 -- whichever is latest.
 CREATE VIEW opening_stock AS
-SELECT acting AS participant, key AS source, NULL AS partner, origin, since,
-       weight_centicarats - drawn_centicarats - written_off AS left_centicarats,
+SELECT acting AS participant, key AS source, NULL AS partner, origin, since, left_centicarats,
        coalesce((SELECT group_concat(value, '; ') FROM lots_origins o WHERE o.key = l.key) ||
                   iif(unknown_origin, '; unknown', ''), origin, 'unknown') AS origins,
        'opening_stock' AS vouched_by, 0 AS frozen, NULL AS owner, 0 AS frozen_centicarats,
        substr(since, 1, 10) AS received_date, motion, drawn_centicarats AS reexported_centicarats,
-       written_off AS written_off_centicarats
-FROM (SELECT *, coalesce(written_off_centicarats, 0) AS written_off,
-             coalesce(added, max((SELECT at FROM events ORDER BY log_index LIMIT 1),
-                                 coalesce((SELECT admitted FROM participants WHERE key = holder), ''),
-                                 coalesce((SELECT connected FROM participants WHERE key = holder), ''))) AS since
+       coalesce(written_off_centicarats, 0) AS written_off_centicarats
+FROM (SELECT *, coalesce(added, max((SELECT at FROM events ORDER BY log_index LIMIT 1),
+                                    coalesce((SELECT admitted FROM participants WHERE key = holder), ''),
+                                    coalesce((SELECT connected FROM participants WHERE key = holder), ''))) AS since
       FROM lots) l
 JOIN stock_holders ON code = holder WHERE weight_centicarats > 0;
 

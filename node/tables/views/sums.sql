@@ -13,14 +13,11 @@
 -- let the triggers restore a total when its last unknown value is removed.
 CREATE VIEW counted AS
 SELECT key AS number, NULL AS entry, 'export' AS what, exporter AS participant, importer AS partner,
-       substr(coalesce(ship_date, shipped), 1, 4) || 'Q' ||
-         ((CAST(substr(coalesce(ship_date, shipped), 6, 2) AS INTEGER) + 2) / 3) AS period, '' AS kind,
+       export_quarter AS period, '' AS kind,
        min(weight_centicarats, 1000000000000) AS centicarats, min(value_cents, 1000000000000) AS cents
 FROM certificates WHERE shipped IS NOT NULL AND state <> 'replaced'
 UNION ALL
-SELECT key, NULL, 'import', importer, exporter,
-       substr(coalesce(receipt_date, received), 1, 4) || 'Q' ||
-         ((CAST(substr(coalesce(receipt_date, received), 6, 2) AS INTEGER) + 2) / 3), '',
+SELECT key, NULL, 'import', importer, exporter, import_quarter, '',
        min(received_centicarats, 1000000000000), min(received_value_cents, 1000000000000)
 FROM certificates WHERE received IS NOT NULL
 UNION ALL
@@ -28,7 +25,7 @@ SELECT key, NULL, 'issued', exporter, '', substr(issued, 1, 4), state, min(weigh
        min(value_cents, 1000000000000)
 FROM certificates WHERE printed_number IS NULL
 UNION ALL
-SELECT h.key, h.entry, 'goods', c.exporter, c.importer, substr(coalesce(c.ship_date, c.shipped), 1, 4), h.hs,
+SELECT h.key, h.entry, 'goods', c.exporter, c.importer, substr(c.export_date, 1, 4), h.hs,
        min(h.weight_centicarats, 1000000000000), min(h.value_cents, 1000000000000)
 FROM certificates_hs h JOIN certificates c ON c.key = h.key WHERE c.shipped IS NOT NULL AND c.state <> 'replaced';
 
@@ -55,10 +52,10 @@ WITH latest(year) AS MATERIALIZED (
 )
 SELECT * FROM latest,
   (SELECT coalesce(sum(certificates), 0) AS issued,
-          coalesce(sum(centicarats) FILTER (WHERE kind NOT IN ('voided', 'expired')), 0) AS issued_centicarats
+          coalesce(sum(centicarats) FILTER (WHERE kind NOT IN states_in(unused)), 0) AS issued_centicarats
    FROM sums WHERE what = 'issued' AND period = (SELECT year FROM latest) AND kind <> 'replaced'),
   (SELECT coalesce(sum(certificates), 0) AS in_transit, coalesce(sum(centicarats), 0) AS in_transit_centicarats
-   FROM sums WHERE what = 'issued' AND kind IN ('shipped', 'arrived', 'held')),
+   FROM sums WHERE what = 'issued' AND kind IN states_in(under_way)),
   (SELECT coalesce(sum(certificates), 0) AS imports, coalesce(sum(centicarats), 0) AS imported_centicarats
    FROM sums WHERE what = 'import' AND period > (SELECT year FROM latest));
 

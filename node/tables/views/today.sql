@@ -70,7 +70,7 @@ SELECT c.key, importer, exporter,
            AND upper(w.cause) || ' ' GLOB '*' || coalesce(printed_number, c.key) || '[^0-9]*') AS open_centicarats
 FROM opening_days CROSS JOIN certificates c INDEXED BY certificates_received_by_importer
 WHERE importer = participant AND ship_date < opened AND participant IN (SELECT holder FROM lots)
-  AND received IS NOT NULL AND receipt_vouched_by IS NOT 'exporter_only' AND state IN ('confirmed', 'confirmed_short')
+  AND received IS NOT NULL AND receipt_vouched_by IS NOT 'exporter_only' AND state IN states_in(received)
   AND (receipt_date IS NULL OR receipt_date < opened OR receipt_date >= substr(received, 1, 10))
   AND NOT EXISTS (SELECT 1 FROM certificates_history h WHERE h.key = c.key AND h.event = 'receipt.record')
   AND NOT EXISTS (SELECT 1 FROM notes_notes n CROSS JOIN lots l
@@ -98,7 +98,7 @@ WITH now AS (
                     SELECT 1 FROM numbers CROSS JOIN export_notes n WHERE n.key = id)) THEN 'export_note_to_add'
               ELSE duty_id END AS duty_id,
          event IN ('cert.arrive', 'receipt.confirm') AS is_receipt, c.key,
-         CASE WHEN shipped IS NULL THEN expiry_date WHEN c.state IN ('shipped', 'arrived', 'held')
+         CASE WHEN shipped IS NULL THEN expiry_date WHEN c.state IN states_in(under_way)
               THEN (SELECT date(awaited_since, time) FROM described_certificates o WHERE o.key = c.key) END AS due
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
   WHERE side <> 'expert' AND (shipped IS NOT NULL OR expiry_date >= day)
@@ -129,7 +129,7 @@ WITH now AS (
   SELECT exporter, CASE WHEN expiry_date < day THEN 'to_expire' WHEN key IN (SELECT key FROM certificates_approvers)
                         THEN 'waits_for_an_expert' ELSE 'to_void' END, key, expiry_date, importer, NULL
   FROM now, certificates INDEXED BY certificates_by_state
-  WHERE state IN ('pending_coapproval', 'issued') AND (state <> 'issued' OR expiry_date < day)
+  WHERE state IN states_in(unshipped) AND (state <> 'issued' OR expiry_date < day)
   UNION ALL  -- One side has agreed that the goods will not arrive, so the other side must close.
   SELECT iif(k.value = exporter, importer, exporter), 'to_close', c.key, NULL, k.value, NULL
   FROM certificates_closing k CROSS JOIN certificates c ON c.key = k.key
@@ -143,7 +143,7 @@ WITH now AS (
                 iif(off_declared, printf('; importer %.2f ct, declared %.2f ct', reported / 100.0, declared / 100.0), '') ||
                 iif(off_parcels, printf('; parcels: importer %d, declared %d', reported_parcels, declared_parcels), ''), 3)
   FROM importer_reports
-  WHERE (state IN ('shipped', 'arrived', 'held') OR (unchecked AND state IN ('confirmed', 'confirmed_short')))
+  WHERE (state IN states_in(under_way) OR (unchecked AND state IN states_in(received)))
     AND (seals_unconfirmed OR off_declared OR off_parcels)
   UNION ALL
   SELECT importer, 'stock_to_settle', key, NULL, exporter, printf('%.2f ct, %s', open_centicarats / 100.0, lots)
@@ -152,7 +152,7 @@ WITH now AS (
   UNION ALL  -- The exporter's duty is `incident_to_answer`.
   SELECT importer, 'duplicate_reported', c.key, NULL, exporter, NULL
   FROM incidents i CROSS JOIN certificates c ON c.key = i.key
-  WHERE i.closed IS NULL AND second_papers > 0 AND +state IN ('shipped', 'arrived', 'held')
+  WHERE i.closed IS NULL AND second_papers > 0 AND +state IN states_in(under_way)
   UNION ALL
   SELECT importer, 'dispute', key, NULL, exporter, dispute_cause FROM certificates INDEXED BY certificates_in_dispute
   WHERE dispute_at IS NOT NULL AND dispute_closed IS NULL AND state <> 'voided'
@@ -183,14 +183,14 @@ WITH now AS (
          role || ' value'
   FROM now, certificates_values v CROSS JOIN certificates c ON c.key = v.key
   WHERE invalid_for IS NOT NULL
-    AND CASE role WHEN 'declared' THEN state IN ('pending_coapproval', 'issued', 'shipped', 'arrived', 'held')
+    AND CASE role WHEN 'declared' THEN state IN states_in(unshipped, under_way)
                   WHEN 'received' THEN (SELECT date(max(at), time) FROM certificates_history h WHERE h.key = c.key) >= day END
   -- Each importer is told of a duplicate while any of the shipments is undecided, and at least for as long as it would
   -- have to confirm the latest one.
   UNION ALL
   SELECT importer, 'presented_twice', key, NULL, exporter, 'also presented as ' || others
   FROM now, (SELECT *, group_concat(key, ', ') OVER others_of_number AS others, max(issued) OVER same AS latest,
-                    max(state IN ('pending_coapproval', 'issued', 'shipped', 'arrived', 'held')) OVER same AS is_undecided
+                    max(state IN states_in(unshipped, under_way)) OVER same AS is_undecided
              FROM duplicate_certificates
              WINDOW same AS (PARTITION BY unpadded),
                     others_of_number AS (same ORDER BY key ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING
@@ -314,7 +314,7 @@ WITH steps(record, about, log_index, position) AS (
 )
 SELECT record, about, at FROM steps CROSS JOIN events USING (log_index, position)
 UNION ALL SELECT NULL, key, date(expiry_date, '1 day') FROM certificates INDEXED BY certificates_by_state
-          WHERE state IN ('pending_coapproval', 'issued')
+          WHERE state IN states_in(unshipped)
 UNION ALL SELECT NULL, period, ended FROM periods
 UNION ALL SELECT 'motion', id, opened FROM motions
 UNION ALL SELECT 'motion', id, coalesce(closed, closes) FROM motions

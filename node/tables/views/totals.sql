@@ -61,7 +61,7 @@ WITH reports AS MATERIALIZED (
   SELECT p.key, participant, flow, from_period, substr(period, 1, 4) AS year
   FROM value_privacy CROSS JOIN proven_totals p, tables, rule_constants
   WHERE is_confidential
-    AND date(substr(period, 1, 4) || '-01-01', (3 * (substr(period, 6) + proven_total_delay_quarters)) || ' months') <= clock
+    AND date(end_of_quarter(period), (3 * proven_total_delay_quarters) || ' months') <= clock
     AND ((participant, period) IN (SELECT participant, period FROM reports)
          OR participant || substr(period, 1, 4) NOT IN (SELECT participant || substr(period, 1, 4) FROM reports))
 ), covered AS MATERIALIZED (  -- The year in which each proven quarter counts.

@@ -10,14 +10,12 @@
 -- totals of a participant that was not connected for the whole period. The column `days_awaited` is how long a
 -- connected importer has owed the receipt, and is otherwise 0.
 CREATE VIEW exports AS
-SELECT key AS number, exporter, importer, origin, basis, shipped AS at,
-       substr(coalesce(ship_date, shipped), 1, 4) || 'Q' ||
-         ((CAST(substr(coalesce(ship_date, shipped), 6, 2) AS INTEGER) + 2) / 3) AS quarter,
+SELECT key AS number, exporter, importer, origin, basis, shipped AS at, export_quarter AS quarter,
        weight_centicarats, value_cents, state,
-       state IN ('pending_coapproval', 'issued', 'voided', 'expired', 'shipped', 'arrived', 'held') AS unconfirmed,
+       state IN states_in(unshipped, under_way, unused) AS unconfirmed,
        CAST(julianday((SELECT clock FROM tables)) - julianday(shipped) AS INTEGER) AS days_since, origins,
        voucher AS vouched_by,
-       iif(state IN ('shipped', 'arrived', 'held') AND importer NOT IN (SELECT key FROM participants WHERE unconnected),
+       iif(state IN states_in(under_way) AND importer NOT IN (SELECT key FROM participants WHERE unconnected),
            CAST(julianday((SELECT clock FROM tables)) - julianday(awaited_since) AS INTEGER), 0) AS days_awaited
 FROM described_certificates
 WHERE shipped IS NOT NULL AND state <> 'replaced';
@@ -28,7 +26,7 @@ WHERE shipped IS NOT NULL AND state <> 'replaced';
 CREATE VIEW supplements AS
 SELECT number, at, min(weight_centicarats, 1000000000000) AS weight_centicarats,
        min(value_cents, 1000000000000) AS value_cents, id, receipt_date,
-       substr(coalesce(receipt_date, at), 1, 4) || 'Q' || ((substr(coalesce(receipt_date, at), 6, 2) + 2) / 3) AS quarter, entry
+       quarter_of(received_on(supplement)) AS quarter, entry
 FROM (
   SELECT key AS number, entered AS at, weight_centicarats, value_cents, id, receipt_date, id || ' ' || entered AS entry
   FROM certificates_deliveries
@@ -36,12 +34,11 @@ FROM (
   SELECT s.number, e.at, s.weight_centicarats, s.value_cents, s.id, NULL, log_index || '/' || position
   FROM event_receipt_supplement s JOIN events e USING (log_index, position)
   WHERE NOT EXISTS (SELECT 1 FROM certificates_deliveries d WHERE d.key = s.number AND d.id = s.id)
-    AND NOT EXISTS (SELECT 1 FROM ended_supplements u WHERE u.log_index = s.log_index AND u.position = s.position));
+    AND NOT EXISTS (SELECT 1 FROM ended_supplements u WHERE u.log_index = s.log_index AND u.position = s.position)
+) supplement;
 
 CREATE VIEW imports AS
-SELECT c.key AS number, c.exporter, c.importer, c.origin, c.received AS at,
-       substr(coalesce(c.receipt_date, c.received), 1, 4) || 'Q' ||
-         ((CAST(substr(coalesce(c.receipt_date, c.received), 6, 2) AS INTEGER) + 2) / 3) AS quarter,
+SELECT c.key AS number, c.exporter, c.importer, c.origin, c.received AS at, c.import_quarter AS quarter,
        1 AS certificates, c.received_centicarats - coalesce(later.weight_centicarats, 0) AS weight_centicarats,
        c.received_value_cents - iif(later.number IS NULL, 0, later.value_cents) AS value_cents, c.origins,
        c.voucher AS vouched_by, c.receipt_voucher AS receipt_vouched_by
@@ -61,10 +58,7 @@ CREATE VIEW supplement_shifts(participant, partner, period, centicarats, cents, 
 SELECT c.importer, c.exporter, s.quarter, s.weight_centicarats, s.value_cents, c.receipt_changed
 FROM supplements s JOIN certificates c ON c.key = s.number
 UNION ALL
-SELECT c.importer, c.exporter,
-       substr(coalesce(c.receipt_date, c.received), 1, 4) || 'Q' ||
-         ((CAST(substr(coalesce(c.receipt_date, c.received), 6, 2) AS INTEGER) + 2) / 3),
-       -s.weight_centicarats, -s.value_cents, NULL
+SELECT c.importer, c.exporter, c.import_quarter, -s.weight_centicarats, -s.value_cents, NULL
 FROM supplements s JOIN certificates c ON c.key = s.number;
 
 -- Each participant's exports and imports by quarter and partner, as its statistical report should state them.
@@ -87,13 +81,12 @@ GROUP BY what, participant, period, partner;
 -- before that day. Old rules versions do not record the ledger's start, so the first event stands in for it.
 CREATE VIEW first_days AS
 SELECT participant, first_day, predates_ledger,
-       iif(first_day = '', '', substr(first_day, 1, 4) || 'Q' || ((CAST(substr(first_day, 6, 2) AS INTEGER) + 2) / 3))
-         AS first_quarter
+       iif(first_day = '', '', quarter_of(first_day)) AS first_quarter
 FROM (
   SELECT participant,
          CASE WHEN unconnected THEN '9999-12-31'
               WHEN connected IS NULL THEN substr(max(began, admitted), 1, 10)
-              ELSE date(connected, 'start of year', (3 * substr(last_quarter, 6)) || ' months') END AS first_day,
+              ELSE end_of_quarter(last_quarter) END AS first_day,
          admitted < began OR code IS NOT NULL AS predates_ledger
   FROM (SELECT p.key AS participant, coalesce(iif(e.key IS NULL, p.admitted, e."from"), '') AS admitted
         FROM participants p LEFT JOIN participants_past e ON e.key = p.key AND e.entry = 0)

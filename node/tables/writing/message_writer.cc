@@ -32,7 +32,7 @@ Result<void> run_batch(Database& database, RowBatch& batch, std::optional<Statem
 
 MessageWriter::MessageWriter(std::vector<MessageTable> shapes) {
   for (MessageTable& shape : shapes) {
-    RowBatch rows(shape.keys.size() + shape.columns.size());
+    RowBatch rows(shape.keys.size() + shape.columns.size() + shape.facts.size());
     tables_.push_back({.shape = std::move(shape), .rows = std::move(rows)});
   }
 }

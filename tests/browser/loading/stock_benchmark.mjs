@@ -29,12 +29,15 @@ with sqlite3.connect(sys.argv[1]) as tables:
         tables.execute("DROP TRIGGER " + name)
     tables.execute("""
         INSERT INTO certificates (key, number, state, exporter, importer, importer_trader, basis, origin, parcels, issued,
-          shipped, received, weight_centicarats, received_centicarats, drawn_centicarats, value_cents, received_value_cents)
+          shipped, received, weight_centicarats, received_centicarats, drawn_centicarats, value_cents, received_value_cents,
+          export_date, export_quarter, import_date, import_quarter, left_centicarats, frozen_centicarats)
         WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?),
           imports AS (SELECT i, 'AE-' || (${firstNumber} + i) AS id,
                              strftime('%Y-%m-%dT%H:%M:%SZ', 'now', (20 * (i - 100001)) || ' minutes') AS at FROM n)
         SELECT id, id, 'confirmed', 'AE', 'BW', printf('BW-TRADER-%02d', 1 + i % 30), 'reexport',
-               substr('AONAZA', 1 + i % 3 * 2, 2), 1, at, at, at, 10000, 10000, 0, 500000, 500000 FROM imports""",
+               substr('AONAZA', 1 + i % 3 * 2, 2), 1, at, at, at, 10000, 10000, 0, 500000, 500000,
+               date(at), quarter, date(at), quarter, 10000, 0
+        FROM (SELECT *, strftime('%YQ', at) || ((strftime('%m', at) + 2) / 3) AS quarter FROM imports)""",
         (int(sys.argv[2]),))`;
 
 /// Starts a network with this many lots, and signs in to it in a new window.

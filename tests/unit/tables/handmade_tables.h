@@ -10,6 +10,7 @@
 #include "node/tables/ledger_tables.h"
 #include "node/tables/rows.h"
 #include "tests/unit/tables/empty_tables.h"
+#include "tests/unit/tables/handmade_facts.h"
 #include "tests/world/temporary_folder.h"
 
 namespace kimberlite::tables {
@@ -23,6 +24,7 @@ class HandmadeTablesTest : public testing::Test {
     write_empty_tables(file);
     database_.emplace(*Database::open(file, Database::Mode::kWrite));
     run("PRAGMA synchronous = OFF; PRAGMA journal_mode = DELETE");
+    facts_.emplace(*database_);
     run("UPDATE tables SET clock = '" + clock + "'");
     run("INSERT INTO network(key, parameters_confirmation_clock_days) VALUES ('network', 30)");
   }
@@ -46,6 +48,7 @@ class HandmadeTablesTest : public testing::Test {
 
   test::TemporaryFolder folder_;
   std::optional<Database> database_;
+  std::optional<HandmadeFacts> facts_;
 };
 
 }  // namespace kimberlite::tables

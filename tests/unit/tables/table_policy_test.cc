@@ -13,6 +13,7 @@
 #include "node/access/dollar_fields.h"
 #include "node/tables/connection_pool.h"
 #include "node/tables/csv.h"
+#include "node/tables/fact_columns.h"
 #include "node/tables/refusals.h"
 #include "node/tables/row_filter.h"
 #include "node/tables/schema_objects.h"
@@ -61,7 +62,8 @@ TEST_F(TablePolicyTest, DeclaresExactlyTheExistingTablesAndColumns) {
     existing.insert(object.name);
     if (object.kind == "view" && !Visibility::of_file_owner().has_table(object.name)) continue;
     const Statement select = database_->prepare("SELECT * FROM \"" + object.name + "\"").value();
-    for (int column = 0; column < select.columns(); ++column) existing.insert(object.name + "." + select.name(column));
+    for (int column = 0; column < select.columns(); ++column)
+      if (!is_fact_column(object.name, select.name(column))) existing.insert(object.name + "." + select.name(column));
   }
   add_columns("check", "?number=BW-0000001");
   for (const char* table : {"trace", "shares", "mining_trace", "custody_links", "custody_corrections"})
