@@ -233,12 +233,12 @@ Result<void> LedgerTables::flush() {
 
 Result<void> LedgerTables::put_record(const std::string& key, const std::string& value) {
   const RecordKind* kind = record_kind_of_key(key);
-  KIMBERLITE_ASSERT(kind != nullptr, "every state key belongs to a record type in the schema");
+  if (kind == nullptr) return fail(Reason::MALFORMED, key, "the key belongs to no kind of record");
   const auto writer = records_.find(kind->prefix);
   if (writer == records_.end()) return {};
   const std::unique_ptr<google::protobuf::Message> record(
       google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind->type)->New());
-  KIMBERLITE_ASSERT(record->ParseFromString(value), "every state record can be parsed");
+  if (!record->ParseFromString(value)) return fail(Reason::MALFORMED, key, "the record cannot be parsed");
   const std::string_view own =
       kind->key_suffix.empty() ? std::string_view(key) : std::string_view(key).substr(kind->prefix.size());
   if (kind->type == v1::CertificateRecord::descriptor())
@@ -256,7 +256,7 @@ Result<void> LedgerTables::add_envelope(const TableBlock& block, std::uint64_t l
   for (int position = 0; position < envelope.envelope().events_size(); ++position) {
     const v1::Event& event = envelope.envelope().events(position);
     const auto content = open_event(event);
-    KIMBERLITE_ASSERT(content, "every accepted event is of a known kind");
+    if (!content) return fail(Reason::MALFORMED, "log entry " + std::to_string(log_index), content.error().message);
     if (event.has_advance_clock()) clock_ = TimeMs{event.advance_clock().to_ms()};
     const auto index = static_cast<std::int64_t>(log_index);
     TRY_ASSIGN(const auto revealed,
@@ -277,7 +277,8 @@ Result<void> LedgerTables::add_envelope(const TableBlock& block, std::uint64_t l
 }
 
 Result<void> LedgerTables::add_block(const TableBlock& block) {
-  KIMBERLITE_ASSERT(block.height.value == position_.height.value + 1, "blocks are added in order of height");
+  if (block.height.value != position_.height.value + 1)
+    return fail(Reason::MALFORMED, "block " + std::to_string(block.height.value), "the block is out of order");
   std::uint64_t log_index = block.first_index.value;
   for (const EnvelopePtr& envelope : block.envelopes) TRY(add_envelope(block, log_index++, *envelope));
   position_ = {block.height, LogSize{log_index + 1}};  // The block's own log entry follows its envelopes.

@@ -70,6 +70,8 @@ class LedgerTables {
   /// them. Null decrypts nothing. REQUIRES: the file holds all tables, and has been written only with the same keys and
   /// seeds.
   void use_keyring(std::shared_ptr<const Keyring> keyring) { values_.use_keyring(std::move(keyring)); }
+  /// Makes every write fail with OVERLOADED, even inside a statement, once `cancel` returns true.
+  void cancel_when(std::function<bool()> cancel) { database_.cancel_when(std::move(cancel)); }
 
   [[nodiscard]] const Position& position() const { return position_; }
   /// Return whether the file includes any event table or any record table. Event tables are filled from the log, and
@@ -79,7 +81,8 @@ class LedgerTables {
 
   /// Adds the genesis state. REQUIRES: the tables are empty.
   Result<void> add_genesis(const StateChanges& state, TimeMs genesis_time);
-  /// Adds blocks in one transaction. REQUIRES: the blocks are consecutive, and the first one follows position().
+  /// Adds blocks in one transaction. Fails with MALFORMED unless they follow position() consecutively and their records
+  /// can be parsed. No content of a block aborts the process, and a failure leaves the tables unchanged.
   Result<void> add(const std::vector<TableBlock>& blocks);
   /// Records the root keys that signed a disaster recovery. They must be added separately, because the signatures are
   /// not in the log but in the epoch link (the proof of a validator set change). Idempotent. REQUIRES: outdated() is

@@ -94,6 +94,15 @@ void sql_same_area(sqlite3_context* context, int /*count*/, sqlite3_value** argu
   sqlite3_result_int(context, ledger::is_same_area(text(0), text(1), text(2)) ? 1 : 0);
 }
 
+/// Returns the errno that describes SQLite's result `code`, or 0 if neither the disk nor a lock is the cause.
+int system_code_of(sqlite3* database, int code) {
+  if (code == SQLITE_BUSY) return EBUSY;
+  if (code == SQLITE_FULL) return ENOSPC;
+  if (code == SQLITE_READONLY) return EACCES;
+  if (code != SQLITE_CANTOPEN && code != SQLITE_IOERR) return 0;
+  return sqlite3_system_errno(database) != 0 ? sqlite3_system_errno(database) : EIO;
+}
+
 Error error_of(sqlite3* database, std::string_view where) {
   const int code = sqlite3_errcode(database) & 0xff;
   if (code == SQLITE_INTERRUPT)
@@ -102,7 +111,9 @@ Error error_of(sqlite3* database, std::string_view where) {
   // SQLITE_ERROR means that the statement failed, for example by an integer overflow, and that the file is intact.
   if (code == SQLITE_ERROR) return {Reason::BAD_REQUEST, std::string(where), sqlite3_errmsg(database)};
   const bool corrupt = code == SQLITE_CORRUPT || code == SQLITE_NOTADB;
-  return {corrupt ? Reason::STORE_CORRUPT : Reason::STORE_IO, std::string(where), sqlite3_errmsg(database)};
+  Error error(corrupt ? Reason::STORE_CORRUPT : Reason::STORE_IO, where, sqlite3_errmsg(database));
+  error.system_code = system_code_of(database, code);
+  return error;
 }
 
 /// Returns the counter that SQLite increments with each change to the schema of the database `name`.

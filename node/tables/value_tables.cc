@@ -13,7 +13,6 @@
 #include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/values/booked_values.h"
-#include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/confidential/keyring.h"
@@ -133,7 +132,7 @@ Result<void> ValueTables::add_genesis(Database& database, const StateChanges& st
   for (const auto& [key, value] : state) {
     if (record_kind_of_key(key)->type != v1::ViewingKeyRecord::descriptor()) continue;
     v1::ViewingKeyRecord record;
-    KIMBERLITE_ASSERT(record.ParseFromString(value), "every state record can be parsed");
+    if (!record.ParseFromString(value)) return fail(Reason::MALFORMED, key, "the record cannot be parsed");
     TRY(add_viewing_key(record.participant(), record.public_key()));
   }
   return {};

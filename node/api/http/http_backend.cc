@@ -118,8 +118,7 @@ HttpBackend make_http_backend(runtime::Node& node) {
       .readiness =
           [&node] {
             auto status = node.status();
-            return Readiness{status.core.progressing, std::move(status.core.why), std::move(status.warnings),
-                             std::move(status.tables_stale_reason)};
+            return Readiness{status.core.progressing, std::move(status.core.why), std::move(status.warnings)};
           },
       .genesis = [&node] { return node.genesis().bytes; },
       .genesis_time = TimeMs{node.genesis().genesis->genesis_time_ms()},

@@ -11,6 +11,7 @@
 #include "kimberlite/v1/service.pb.h"
 #include "node/access/read_access.h"
 #include "node/office/store.h"
+#include "node/runtime/daemon/tables_state.h"
 #include "node/tables/connection_pool.h"
 #include "proto/base/error.h"
 #include "proto/confidential/keyring.h"
@@ -43,7 +44,6 @@ struct Readiness {
   bool ready{};
   std::string why;
   std::vector<std::string> warnings = {};  ///< problems for the operator to fix, one sentence each
-  std::string tables_stale_reason = {};    ///< why the tables lag behind the log; empty if they are current
 };
 
 /// The checkpoint that is served to clients.
@@ -69,10 +69,10 @@ struct HttpBackend {
   /// `runtime::Node::reader`.
   std::function<Result<access::Reader>(const access::Caller& caller, const access::AccessCheck& check_access)>
       authorize;
-  /// Returns the path of the SQLite file with the node's tables (node/tables/).
-  std::function<std::filesystem::path()> tables;
-  /// Returns the path of the copy of the tables with decrypted values, like `runtime::Node::opened_tables`.
-  std::function<std::filesystem::path()> opened_tables = [] { return std::filesystem::path(); };
+  /// Return the states of the tables and of their copy with decrypted values, like `runtime::Node`. Read both files
+  /// through open_tables().
+  std::function<runtime::TablesState()> tables;
+  std::function<runtime::TablesState()> opened_tables = [] { return runtime::TablesState(); };
   /// Returns the path of the SQLite file that records the envelopes that this node refused.
   std::function<std::filesystem::path()> refusals;
   /// Pool of connections to the tables file and the refusals file.

@@ -22,25 +22,28 @@ namespace {
 
 /// Returns the rows that the reader may see, or nullopt if the query fails or the reader may not make it.
 std::optional<tables::QueryResult> read_tables(const HttpBackend& backend, const access::Reader& reader,
-                                               const tables::Query& query) {
-  const auto database = backend.table_connections->borrow(backend.tables(), {}, reader, backend.opened_tables());
-  auto rows = database ? tables::open_rows_as(**database, reader, query) : std::unexpected(database.error());
+                                               const tables::Query& query, TableWait wait) {
+  wait.height = query.wait_for;
+  const auto source = open_tables(backend, reader, wait);
+  auto rows = source ? tables::open_rows_as(*source->database, reader, query) : std::unexpected(source.error());
   auto result = rows ? rows->page() : std::unexpected(rows.error());
-  if (result) return *std::move(result);
-  const Error& why = result.error();
-  if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) backend.report_table_error(why);
-  return std::nullopt;
+  if (!result) {
+    table_error(backend, result.error());
+    return std::nullopt;
+  }
+  result->stale_reason = source->stale_reason;
+  return *std::move(result);
 }
 
 /// Returns the exporter's typical price per carat and shipment weight, which are used to warn about unusual values.
 /// Returns nullopt if the tables are unavailable, or if the reader lacks the full read access that prices require. A
 /// confidential price is 0 unless the reader may open all of the node's values.
 std::optional<guidance::Usual> load_usual_figures(const HttpBackend& backend, const access::Reader& reader,
-                                                  const std::string& exporter) {
+                                                  const std::string& exporter, const TableWait& wait) {
   if (reader.scope != access::AccessScope::kEverything) return std::nullopt;
   const access::Reader unfiltered{.scope = access::AccessScope::kEverything,
                                   .is_local = access::may_open_values(reader)};
-  return read_tables(backend, unfiltered, tables::usual_query(exporter)).transform([](const auto& result) {
+  return read_tables(backend, unfiltered, tables::usual_query(exporter), wait).transform([](const auto& result) {
     const tables::UsualFigures figures = tables::usual_figures(result);
     return guidance::Usual{figures.carat_cents, figures.weight_centicarats};
   });
@@ -54,15 +57,13 @@ guidance::CompletionContext completion_context(const HttpBackend& backend, const
   context.list_records = record_lister(snapshot, reader);
   context.host_party = status.participant();
   context.messages = audience_of(backend, snapshot, reader).messages;
-  context.usual = [&](const std::string& exporter) { return load_usual_figures(backend, reader, exporter); };
-  context.tables = [&, has_waited = false](const std::string& target) mutable {
+  const TableWait wait;  // All queries of one request share its deadline.
+  context.usual = [&, wait](const std::string& code) { return load_usual_figures(backend, reader, code, wait); };
+  context.tables = [&, wait](const std::string& target) {
     const auto query = tables::parse_query(target);
-    // The caller checks the height in the response.
-    if (query && query->wait_for != 0 && !std::exchange(has_waited, true))
-      (void)wait_for_table_height(backend, reader, query->wait_for, kHttpWaitMs);
-    const auto result = query ? read_tables(backend, reader, *query) : std::nullopt;
-    return result.transform([&](const tables::QueryResult& rows) {
-      return guidance::TableResponse{tables::to_json(rows), !backend.readiness().tables_stale_reason.empty()};
+    const auto result = query ? read_tables(backend, reader, *query, wait) : std::nullopt;
+    return result.transform([](const tables::QueryResult& rows) {
+      return guidance::TableResponse{tables::to_json(rows), !rows.stale_reason.empty()};
     });
   };
   context.redact_record = [&](std::string_view key, std::optional<std::string> value) {

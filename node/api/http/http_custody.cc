@@ -24,13 +24,11 @@ namespace {
 Result<std::pair<std::string, v1::CustodyEvidence>> select_from_tables(const HttpBackend& backend,
                                                                        const storage::Snapshot& at,
                                                                        const std::string& number) {
-  TRY(wait_for_table_height(backend, {}, at.tip().height.value, kHttpWaitMs));
-  TRY_ASSIGN(const auto database,
-             backend.table_connections->borrow(backend.tables(), {}, {.scope = access::AccessScope::kEverything}));
-  TRY_ASSIGN(const std::string id, tables::certificate_id_of(*database, number));
+  TRY_ASSIGN(const auto source, open_tables(backend, {access::AccessScope::kEverything}, {at.tip().height.value}));
+  TRY_ASSIGN(const std::string id, tables::certificate_id_of(*source.database, number));
   if (!at.get(ledger::key_of<v1::CertificateRecord>(id)))
     return fail(Reason::UNAVAILABLE, "number", "the certificate was issued during this request", "Try again.");
-  tables::TableRecords records(*database);
+  tables::TableRecords records(*source.database);
   const auto find = [&](const auto& names, std::size_t count_max) { return records.find_reexports(names, count_max); };
   TRY_ASSIGN(auto evidence, custody::select_evidence(at, find, id));
   return std::pair(id, std::move(evidence));
@@ -38,8 +36,9 @@ Result<std::pair<std::string, v1::CustodyEvidence>> select_from_tables(const Htt
 
 Result<ApiResponse> evidence_response(const HttpBackend& backend, const std::string& number, bool with_related) {
   const auto at = backend.snapshot();
-  TRY_ASSIGN(auto selected, select_from_tables(backend, *at, number));
-  auto& [id, evidence] = selected;
+  auto selected = select_from_tables(backend, *at, number);
+  if (!selected) return std::unexpected(table_error(backend, selected.error()));
+  auto& [id, evidence] = *selected;
   TRY_ASSIGN(*evidence.mutable_certificate(), backend.prove(*at, ledger::key_of<v1::CertificateRecord>(id)));
   evidence.set_genesis(backend.genesis());
   for (v1::ProvenRecord& record : *evidence.mutable_records()) *record.mutable_map() = map_proof(*at, record.key());

@@ -148,7 +148,7 @@ ApiResponse finish_document_upload(documents::Upload& upload) {
 ApiResponse upload_error_response(Error error) {
   if (error.reason == Reason::STORE_IO) {
     runtime::log_event(runtime::Level::kWarn, "document_not_stored", {{"why", error.message.text()}});
-    error.reason = Reason::UNAVAILABLE;  // error_response() would describe STORE_IO as a fault of the tables
+    error.reason = Reason::UNAVAILABLE;  // error_response() would describe STORE_IO as a failed read
   }
   return error_response(error);
 }

@@ -30,6 +30,7 @@
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
+#include "node/runtime/daemon/tables_state.h"
 #include "proto/base/gzip.h"
 #include "proto/base/printable.h"
 #include "proto/log/checkpoint.h"
@@ -146,7 +147,6 @@ ApiResponse handle_readiness(const HttpBackend& backend, const ApiRequest& /*req
   std::string text = readiness.ready ? "ready" : readiness.why;
   for (const std::string& warning : readiness.warnings)
     if (warning != readiness.why) text += "\n" + printable(warning);
-  if (!readiness.tables_stale_reason.empty()) text += "\n" + readiness.tables_stale_reason;
   return text_response(readiness.ready ? 200 : 503, std::move(text));
 }
 
@@ -271,11 +271,12 @@ ApiResponse json_response(const boost::json::object& object) {
 }
 
 ApiResponse error_response(const Error& error) {
-  const bool rebuilding = error.reason == Reason::STORE_IO || error.reason == Reason::STORE_CORRUPT;
-  // Storage errors contain file paths, which must not be shown to clients.
-  boost::json::object object = error_to_json(
-      rebuilding ? Error{error.reason, "tables", "the node is rebuilding its query tables", "Try again in a minute."}
-                 : error);
+  // Storage errors contain file paths, which must not be shown to clients. table_error() has removed those of the
+  // tables.
+  const bool is_storage = error.reason == Reason::STORE_IO || error.reason == Reason::STORE_CORRUPT;
+  const Error shown{error.reason, "store", "the node cannot read its data, because " + runtime::public_cause(error),
+                    "Use another node, and tell this node's operator."};
+  boost::json::object object = error_to_json(is_storage && error.field != "tables" ? shown : error);
   object["refusal"] = boost::json::object(object);
   return {status_of(error.reason), kJson, kCacheRevalidate, false, boost::json::serialize(object) + "\n"};
 }

@@ -1,5 +1,7 @@
 #include "node/api/http/http_tables.h"
 
+#include <absl/strings/str_cat.h>
+
 #include <algorithm>
 #include <chrono>
 #include <map>
@@ -25,6 +27,7 @@
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "node/registers/export/typed_sheet.h"
+#include "node/runtime/daemon/tables_state.h"
 #include "node/tables/csv.h"
 #include "node/tables/row_filter.h"
 #include "proto/base/civil_time.h"
@@ -34,6 +37,7 @@
 namespace kimberlite::api {
 namespace {
 
+using runtime::TablesState;
 using std::chrono::steady_clock;
 using tables::Format;
 using tables::Query;
@@ -43,8 +47,9 @@ using tables::QueryResult;
 constexpr std::string_view kPagePolicy =
     "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-/// How often a waiting query checks whether the tables have reached its block height.
+/// How often a waiting query checks the state of the tables.
 constexpr std::chrono::milliseconds kHeightPollInterval{20};
+constexpr const char* kTablesRemedy = "Try again in a minute, or use another node.";
 
 bool is_csv(const Query& query) {
   return query.format == Format::kCsv || query.format == Format::kSheet;
@@ -175,22 +180,6 @@ Result<ApiResponse> feed_of(const HttpBackend& backend, tables::Database& databa
   return page;
 }
 
-/// Returns true if the reader may see decrypted values, but the tables that have them are being rebuilt.
-bool awaits_decrypted_values(const HttpBackend& backend, const access::Reader& reader) {
-  if (!access::may_open_values(reader) && !reader.is_local_trader) return false;
-  const std::filesystem::path opened = backend.opened_tables();
-  std::error_code ignored;
-  return !opened.empty() && !std::filesystem::exists(opened, ignored);
-}
-
-/// Returns the reason why the tables may be stale, or an empty string if they are current.
-std::string staleness_warning(const HttpBackend& backend, bool lacks_values) {
-  const auto readiness = backend.readiness();
-  if (readiness.ready && lacks_values)
-    return "the node is still decrypting its values, and shows them as confidential until it has finished";
-  return printable(readiness.ready ? readiness.tables_stale_reason : readiness.why);
-}
-
 /// Handles /v1/check: the verdict on a certificate, from the current state.
 ApiResponse handle_check(const HttpBackend& backend, const access::Reader& reader, const Query& query) {
   auto checked = check_certificate(backend, reader, query);
@@ -224,28 +213,19 @@ Result<tables::PartyNames> party_names(tables::Database& database) {
   return names;
 }
 
-/// Returns the height of the tables that `reader` gets, or nullopt if they cannot be read.
-std::optional<std::uint64_t> table_height(const HttpBackend& backend, const access::Reader& reader) {
-  const auto database = backend.table_connections->borrow(backend.tables(), {}, reader, backend.opened_tables());
-  const auto result = database ? tables::run_query(**database, {.table = "tables"}) : std::unexpected(database.error());
-  return result ? std::optional(result->height) : std::nullopt;
+/// Returns true if the tables lack what the request waits for, and may have it soon.
+bool is_worth_waiting(const TablesState& state, const TableWait& wait) {
+  using enum TablesState::Phase;
+  if (state.phase == kBuilding) return state.warning.empty();
+  const bool lacks_block = state.height && state.height->value < wait.height;
+  return lacks_block && (state.phase == kCurrent || (state.phase == kBehind && wait.is_required));
 }
 
-/// Returns the newest block that all tables for `reader` include, or nullopt if they cannot be read.
-std::optional<std::uint64_t> readable_height(const HttpBackend& backend, const access::Reader& reader) {
-  const auto height = table_height(backend, {});
-  const bool sees_values =
-      (access::may_open_values(reader) || reader.is_local_trader) && !backend.opened_tables().empty();
-  if (!sees_values) return height;
-  return std::min(height, table_height(backend, {.scope = access::AccessScope::kEverything, .is_local = true}));
-}
-
-/// Returns the newest final block if the tables are about to include it. Returns 0 if they already do, or if they are
-/// missing or so far behind that the response will carry a warning.
-std::uint64_t block_being_written(const HttpBackend& backend, const access::Reader& reader) {
-  const std::uint64_t newest = backend.snapshot()->tip().height.value;
-  const bool lags = readable_height(backend, reader).value_or(newest) < newest;
-  return lags && backend.readiness().tables_stale_reason.empty() ? newest : 0;
+/// The parameter `wait_for` is a condition, so the query fails if it is not met. The header kWaitHeader is only a
+/// preference.
+TableWait requested_wait(const HttpBackend& backend, const Query& query, std::chrono::milliseconds preferred) {
+  if (query.wait_for != 0 || preferred.count() == 0) return {query.wait_for};
+  return {backend.snapshot()->tip().height.value, false, steady_clock::now() + preferred};
 }
 
 /// Renders the certificates that the query selects as a workbook.
@@ -268,81 +248,69 @@ Result<ApiResponse> workbook_response(TableDownload& file, WorkbookRequest reque
   return page;
 }
 
-ApiResponse run_table_query(const HttpBackend& backend, const access::Reader& reader, const Query& query) {
-  const auto failed = [&](const Error& why) {
-    if (why.reason == Reason::STORE_IO || why.reason == Reason::STORE_CORRUPT) backend.report_table_error(why);
-    return error_response(why);
-  };
-  const bool lacks_values = awaits_decrypted_values(backend, reader);
-  auto database =
-      backend.table_connections->borrow(backend.tables(), backend.refusals(), reader, backend.opened_tables());
-  if (!database) return failed(database.error());
-  if (query.format == Format::kAtom) {
-    auto feed = feed_of(backend, **database, reader, query, staleness_warning(backend, lacks_values));
-    return feed ? *std::move(feed) : failed(feed.error());
-  }
-  const auto file = std::make_shared<TableDownload>(*std::move(database));
+Result<ApiResponse> run_table_query(const HttpBackend& backend, const access::Reader& reader, const Query& query,
+                                    const TableWait& wait) {
+  TRY_ASSIGN(ReaderTables source, open_tables(backend, reader, wait, backend.refusals()));
+  const Readiness readiness = backend.readiness();
+  const std::string stale_reason = printable(readiness.ready ? source.stale_reason : readiness.why);
+  if (query.format == Format::kAtom) return feed_of(backend, *source.database, reader, query, stale_reason);
+  const auto file = std::make_shared<TableDownload>(std::move(source.database));
   if (query.format == Format::kSheet) {
-    auto names = party_names(*file->database);
-    if (!names) return failed(names.error());
-    file->csv = tables::Csv(*std::move(names));
+    TRY_ASSIGN(auto names, party_names(*file->database));
+    file->csv = tables::Csv(std::move(names));
   }
   // If the office's records are unreadable, the query still works without their names, and the node warns its operator.
   const tables::NameMatches matches = match_company_names(backend, reader, query).value_or(tables::NameMatches{});
   file->companies = CompanyColumns::open(backend, reader, query).value_or(std::nullopt);
   if (query.format == Format::kXlsx) {
     // The folder of the tables already holds the decrypted prices, and is writable in the service's sandbox.
-    auto page = workbook_response(
-        *file, {.reader = reader, .query = query, .matches = matches, .scratch_folder = backend.tables().parent_path()},
-        staleness_warning(backend, lacks_values));
-    return page ? *std::move(page) : failed(page.error());
+    const std::filesystem::path folder = backend.tables().file.parent_path();
+    return workbook_response(*file, {.reader = reader, .query = query, .matches = matches, .scratch_folder = folder},
+                             stale_reason);
   }
-  auto rows = tables::open_rows_as(*file->database, reader, query, matches);
-  if (!rows) return failed(rows.error());
-  file->rows = *std::move(rows);
+  TRY_ASSIGN(file->rows, tables::open_rows_as(*file->database, reader, query, matches));
   const bool whole = query.limit == tables::kAllRows;
-  auto result = whole ? file->rows->next(kChunkRows) : file->rows->page();
-  if (!result) return failed(result.error());
-  result->stale_reason = staleness_warning(backend, lacks_values);
-  if (const auto named = file->companies ? file->companies->add_to(*result) : Result<void>(); !named)
+  TRY_ASSIGN(QueryResult result, whole ? file->rows->next(kChunkRows) : file->rows->page());
+  result.stale_reason = stale_reason;
+  if (const auto named = file->companies ? file->companies->add_to(result) : Result<void>(); !named)
     return error_response(office::error_for_user(named.error()));
-  ApiResponse page = format_result(backend, query, file->csv, *result);
+  ApiResponse page = format_result(backend, query, file->csv, result);
   if (file->companies || !matches.participant.empty()) page.cache_control = kCacheNoStore;
-  if (whole && result->more) page.next_chunk = [file] { return next_csv_chunk(*file); };
+  if (whole && result.more) page.next_chunk = [file] { return next_csv_chunk(*file); };
   return page;
-}
-
-/// Runs the query after the wait that the client requested. The parameter `wait_for` is a condition, so the query fails
-/// if it is not met. The header kWaitHeader is only a preference.
-ApiResponse run_after_waiting(const HttpBackend& backend, const access::Reader& reader, const Query& query,
-                              std::int64_t preferred_wait_ms) {
-  const bool must_wait = query.wait_for != 0;
-  const std::uint64_t height =
-      must_wait || preferred_wait_ms == 0 ? query.wait_for : block_being_written(backend, reader);
-  if (height != 0) {
-    const auto reached = wait_for_table_height(backend, reader, height, must_wait ? kHttpWaitMs : preferred_wait_ms);
-    if (!reached && must_wait) return error_response(reached.error());
-  }
-  return run_table_query(backend, reader, query);
 }
 
 }  // namespace
 
-Result<void> wait_for_table_height(const HttpBackend& backend, const access::Reader& reader, std::uint64_t height,
-                                   std::int64_t wait_ms) {
-  const auto latest = steady_clock::now() + std::chrono::milliseconds(wait_ms);
-  std::uint64_t found = 0;
+Result<ReaderTables> open_tables(const HttpBackend& backend, const access::Reader& reader, const TableWait& wait,
+                                 const std::filesystem::path& refusals) {
+  TablesState ordinary;
+  TablesState opened;
   for (;; std::this_thread::sleep_for(kHeightPollInterval)) {
-    const bool is_late = steady_clock::now() > latest;
-    // A rebuild of the decrypted values is worth a short wait, but must not make the query fail.
-    if (!is_late && awaits_decrypted_values(backend, reader)) continue;
-    found = readable_height(backend, reader).value_or(found);
-    if (found >= height) return {};
-    if (is_late)
-      return fail(Reason::UNAVAILABLE, "wait_for",
-                  "the query tables are at block " + std::to_string(found) + " and have not yet reached block " +
-                      std::to_string(height));
+    ordinary = backend.tables();
+    if (access::may_open_values(reader) || reader.is_local_trader) opened = backend.opened_tables();
+    const bool waits = is_worth_waiting(ordinary, wait) || is_worth_waiting(opened, wait);
+    if (!waits || steady_clock::now() > wait.deadline) break;
   }
+  // A query does not fail for want of decrypted values.
+  if (!opened.height && !std::exchange(opened.file, {}).empty()) opened.why += ", so values are shown as confidential";
+  const std::string& why = ordinary.why.empty() ? opened.why : ordinary.why;
+  const Height height = (opened.height ? std::min(ordinary.height, opened.height) : ordinary.height).value_or(Height{});
+  if (wait.is_required && height.value < wait.height)
+    return fail(Reason::UNAVAILABLE, "wait_for",
+                absl::StrCat("the query tables are at block ", height.value, " and have not yet reached block ",
+                             wait.height, why.empty() ? "" : ": ", why));
+  if (!ordinary.height) return fail(Reason::STORE_IO, "tables", why, kTablesRemedy);
+  TRY_ASSIGN(auto database, backend.table_connections->borrow(ordinary.file, refusals, reader, opened.file));
+  return ReaderTables{std::move(database), why};
+}
+
+Error table_error(const HttpBackend& backend, const Error& why) {
+  const bool is_unreadable = why.reason == Reason::STORE_IO && why.field != "tables";
+  if (!is_unreadable && why.reason != Reason::STORE_CORRUPT) return why;
+  backend.report_table_error(why);
+  return {why.reason, "tables", "the node cannot read its query tables, because " + runtime::public_cause(why),
+          kTablesRemedy};
 }
 
 bool waits_for_height(const ApiRequest& request) {
@@ -372,11 +340,13 @@ ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& req
                            "your address has exceeded the rate limit for certificate checks",
                            "Wait a few seconds, or sign in with a key."});
   if (query->table == tables::kCheck && query->format != Format::kXlsx) return handle_check(backend, *reader, *query);
-  ApiResponse response = run_after_waiting(backend, *reader, *query, request.table_wait_ms);
+  const TableWait wait = requested_wait(backend, *query, std::chrono::milliseconds(request.table_wait_ms));
+  auto response = run_table_query(backend, *reader, *query, wait);
+  if (!response) return error_response(table_error(backend, response.error()));
   // The conditions are not logged, because they can hold a price or a name.
-  if (response.status == 200 && (is_csv(*query) || query->format == Format::kXlsx))
+  if (response->status == 200 && (is_csv(*query) || query->format == Format::kXlsx))
     log_download(backend, *reader, query->table + (is_csv(*query) ? ".csv" : ".xlsx"));
-  return response;
+  return *std::move(response);
 }
 
 }  // namespace kimberlite::api

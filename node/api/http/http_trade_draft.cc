@@ -36,16 +36,15 @@ Result<guidance::TradeDraft> draft_at_node(const HttpBackend& backend, const std
                                     backend.participant, ""};
   TRY(parse_draft_parameters(target, draft));
   // Tables that lag behind would understate the carats in a report that the office then signs.
-  TRY(wait_for_table_height(backend, {}, snapshot->tip().height.value, kHttpWaitMs));
   {
-    TRY_ASSIGN(const auto database,
-               backend.table_connections->borrow(backend.tables(), {}, {.scope = access::AccessScope::kEverything}));
+    TRY_ASSIGN(const auto source,
+               open_tables(backend, {access::AccessScope::kEverything}, {snapshot->tip().height.value}));
     TRY_ASSIGN(const auto trade,
-               tables::run_query(*database, tables::quarter_trade_query(draft.participant, draft.period)));
+               tables::run_query(*source.database, tables::quarter_trade_query(draft.participant, draft.period)));
     draft.exports = tables::quarter_figures(trade, "export");
     draft.imports = tables::quarter_figures(trade, "import");
     TRY_ASSIGN(const auto filed,
-               tables::run_query(*database, tables::filed_report_query(draft.participant, draft.period)));
+               tables::run_query(*source.database, tables::filed_report_query(draft.participant, draft.period)));
     draft.outdated_flows = tables::outdated_flows(filed);
   }
   draft.open = [open = node_opener(backend)](const auto& /*certificate*/, const auto& value) { return open(value); };
@@ -71,7 +70,7 @@ ApiResponse handle_trade_draft(const HttpBackend& backend, const ApiRequest& req
   });
   if (!reader) return error_response(reader.error());
   const auto draft = draft_at_node(backend, request.target);
-  if (!draft) return error_response(draft.error());
+  if (!draft) return error_response(table_error(backend, draft.error()));
   return {200, "application/json", kCacheNoStore, false,
           boost::json::serialize(guidance::trade_draft_to_json(*draft)) + "\n"};
 }

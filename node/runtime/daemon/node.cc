@@ -40,7 +40,6 @@
 #include "node/runtime/private_data/activity_recorder.h"
 #include "node/runtime/private_data/keeper.h"
 #include "node/runtime/sync/validator_discovery.h"
-#include "proto/base/civil_time.h"
 #include "proto/base/host_port.h"
 #include "proto/base/http_url.h"
 #include "proto/log/block.h"
@@ -50,8 +49,6 @@ namespace {
 
 constexpr std::int64_t kDeltaDefaultMs = 1'000;
 constexpr std::int64_t kHeartbeatDefaultMs = 600'000;
-/// The query tables count as stale if they lack a final block that is older than this.
-constexpr std::int64_t kTablesLateMs = 5'000;
 /// The disk is checked once per this many readiness checks, which is once a minute.
 constexpr std::uint64_t kHostCheckEveryTicks = 60'000 / kReadinessEveryMs;
 
@@ -260,11 +257,12 @@ class RunningNode final : public Node {
     return snapshot_;
   }
 
-  std::filesystem::path tables() const override { return tables_->file(); }
-  std::filesystem::path opened_tables() const override { return opened_tables_->file(); }
+  TablesState tables() const override { return tables_->state(); }
+  TablesState opened_tables() const override { return opened_tables_->state(); }
   std::shared_ptr<const Keyring> keyring() const override { return opened_tables_->keyring(); }
   std::filesystem::path refusals() const override { return tables_->refusals_file(); }
   void report_table_error(const Error& why) override {
+    log_event(Level::kWarn, "tables_not_read", {{"why", why.without_remedy()}});
     tables_->report_read_error(why);
     opened_tables_->report_read_error(why);
   }
@@ -437,16 +435,6 @@ class RunningNode final : public Node {
     warned_ = std::move(warnings);
   }
 
-  /// Returns a message if the query tables are stale, and an empty string otherwise. A lag of a few seconds is normal.
-  std::string describe_table_lag(const storage::Snapshot& state) const {
-    const Height height = std::min(tables_->height(), opened_tables_->height().value_or(state.tip().height));
-    if (height >= state.tip().height) return {};
-    const auto record = state.record_leaf(Height{height.value + 1});
-    const auto missing = record ? decode_block_leaf(*record) : std::unexpected(Error{});
-    if (!missing || wall_now_ms().value - missing->time_ms.value < kTablesLateMs) return {};
-    return "the query tables are missing the blocks finalized since " + format_time(missing->time_ms);
-  }
-
   void report_readiness(bool ready) {
     const std::lock_guard lock(readiness_mutex_);
     if (readiness_callback_ && std::exchange(reported_ready_, ready) != ready) readiness_callback_(ready);
@@ -474,7 +462,11 @@ class RunningNode final : public Node {
     const storage::StoreStatistics store = startup_.store->statistics();
     out.synced_writes = core().journal_syncs() + store.synced_writes;
     out.warnings = out.core.warnings;
-    out.tables_stale_reason = describe_table_lag(*now);
+    const TablesState ordinary = tables();
+    for (const TablesState& state : {ordinary, opened_tables()}) {
+      if (out.tables_stale_reason.empty()) out.tables_stale_reason = state.why;
+      if (!state.warning.empty()) out.warnings.push_back(state.warning);
+    }
     if (!disk_warning_.empty()) out.warnings.push_back(disk_warning_);
     keeper_->set_status(out.core.progressing, out.core.votes);
     const auto kept = keeper_->report();
@@ -482,7 +474,7 @@ class RunningNode final : public Node {
     out.private_data_lost = kept.losses;
     if (auto why = opened_tables_->warning(); !why.empty()) out.warnings.push_back(std::move(why));
     if (mailer_) {
-      mailer_->set_status(out.core.progressing, out.tables_stale_reason.empty(), out.tip.height);
+      mailer_->set_status(out.core.progressing, ordinary.phase == TablesState::Phase::kCurrent, out.tip.height);
       for (std::string& why : mailer_->warnings()) out.warnings.push_back(std::move(why));
     }
     if (auto why = documents_.warning(); !why.empty()) out.warnings.push_back(std::move(why));

@@ -14,6 +14,7 @@
 #include "node/runtime/blocks/submissions.h"
 #include "node/runtime/core/core.h"
 #include "node/runtime/daemon/configuration.h"
+#include "node/runtime/daemon/tables_state.h"
 #include "node/runtime/documents/document_counts.h"
 #include "node/runtime/peers/checkpoints.h"
 #include "proto/genesis/genesis.h"
@@ -65,7 +66,7 @@ struct NodeStatus {
   std::vector<net::PeerState> peers;  ///< the other validators, and any other connected peers
   std::uint64_t synced_writes{};
   PeerTotals peer_totals;
-  std::vector<std::string> warnings;  ///< the core's warnings, plus those about the disk and the certificate
+  std::vector<std::string> warnings;  ///< the core's warnings, plus those about the disk, tables and certificate
   std::string tables_stale_reason;    ///< why the query tables are stale; empty if they are current
   TimeMs certificate_expiry;          ///< the expiry of the client ports' TLS certificate; 0 if there is none
   documents::Counts documents;
@@ -131,17 +132,17 @@ class Node {
   /// - UNAVAILABLE once a disaster recovery conflict has halted the node.
   virtual Result<access::Reader> reader(const access::Caller& caller, const access::AccessCheck& may) = 0;
   virtual std::shared_ptr<const storage::Snapshot> snapshot() const = 0;
-  /// Returns the path of the SQLite file with the query tables (node/tables/).
-  virtual std::filesystem::path tables() const = 0;
-  /// Returns the path of the copy of the query tables in which confidential values are decrypted, or an empty path if
-  /// the keyring is empty. The file is missing while it is rebuilt. Read it only through tables::ConnectionPool.
-  virtual std::filesystem::path opened_tables() const = 0;
+  /// Returns the file and the state of the query tables (node/tables/).
+  virtual TablesState tables() const = 0;
+  /// Returns the same for the copy in which confidential values are decrypted, or the default state if the keyring is
+  /// empty. Read that file only through tables::ConnectionPool.
+  virtual TablesState opened_tables() const = 0;
   /// Returns the keys and seeds that are now in the folder of viewing keys. The result is never null, and is empty on a
   /// network with plaintext values. The caller must check access::may_open_values() before it discloses a value.
   virtual std::shared_ptr<const Keyring> keyring() const = 0;
   /// Returns the path of the SQLite file with the submissions that this node rejected (node/tables/refusals.h).
   virtual std::filesystem::path refusals() const = 0;
-  /// Reports an error from reading the tables or refusals file. If a file turns out to be corrupt, it is rebuilt.
+  /// Logs an error from reading the tables or refusals file. If a file turns out to be corrupt, it is rebuilt.
   virtual void report_table_error(const Error& why) = 0;
   /// Returns the way to the office's records and notes.
   virtual private_data::Keeper& private_data() = 0;

@@ -67,16 +67,9 @@ std::shared_ptr<const Keyring> OpenedTables::keyring() const {
   return keyring_;
 }
 
-std::filesystem::path OpenedTables::file() const {
+TablesState OpenedTables::state() const {
   const std::lock_guard lock(mutex_);
-  return writer_ ? writer_->file() : std::filesystem::path();
-}
-
-std::optional<Height> OpenedTables::height() const {
-  const std::lock_guard lock(mutex_);
-  // The height is 0 until the copy has been built.
-  if (!writer_ || writer_->height() == Height{}) return std::nullopt;
-  return writer_->height();
+  return writer_ ? writer_->state() : TablesState();
 }
 
 std::string OpenedTables::warning() const {
@@ -100,9 +93,6 @@ void OpenedTables::watch() {
   while (!changed_.wait_for(lock, kKeyFolderCheckInterval, [this] { return stopping_; })) {
     lock.unlock();
     reload();
-    // Readers use the ordinary tables while the copy is missing, so they never report that it was deleted. The writer
-    // ignores this report if the file is there.
-    report_read_error({Reason::STORE_IO, folder_.string(), "the file may be missing"});
     lock.lock();
   }
 }

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "node/runtime/daemon/table_writer.h"
+#include "node/runtime/daemon/tables_state.h"
 
 namespace kimberlite::runtime {
 
@@ -34,10 +35,8 @@ class OpenedTables {
 
   /// Returns the current keyring, which is never null.
   [[nodiscard]] std::shared_ptr<const Keyring> keyring() const;
-  /// Returns the path of the copy, or an empty path if the keyring is empty. The file is missing while it is rebuilt.
-  [[nodiscard]] std::filesystem::path file() const;
-  /// Returns the height of the newest block in the copy, or nullopt if there is no copy.
-  [[nodiscard]] std::optional<Height> height() const;
+  /// Returns the state of the copy, like TableWriter::state(), or the default state if the keyring is empty.
+  [[nodiscard]] TablesState state() const;
   /// Returns a message for the operator if a key file or the copy's folder cannot be used, or else an empty string.
   [[nodiscard]] std::string warning() const;
 

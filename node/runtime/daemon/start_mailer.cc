@@ -78,7 +78,7 @@ std::unique_ptr<mail::Mailer> start_mailer(const Configuration& configuration, N
       .participant = configuration.participant,
       .public_address = configuration.public_address,
       .outbox_file = outbox,
-      .tables_file = node.tables(),
+      .tables_file = node.tables().file,
       .use_office = std::bind_front(read_office_records, std::ref(node)),
       .participant_name = [&node] { return own_participant_name(node); },
       .log_size = [&node] { return node.snapshot()->tip().log_size; },

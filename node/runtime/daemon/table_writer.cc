@@ -4,10 +4,14 @@
 
 #include <algorithm>
 #include <chrono>
+#include <exception>
 #include <numeric>
 #include <optional>
+#include <set>
+#include <string>
 #include <utility>
 
+#include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
 #include "kimberlite/v1/genesis.pb.h"
@@ -15,8 +19,9 @@
 #include "node/ledger/genesis_state.h"
 #include "node/runtime/platform/log.h"
 #include "node/runtime/platform/thread_priority.h"
-#include "proto/base/assert.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/files.h"
+#include "proto/log/block.h"
 
 namespace kimberlite::runtime {
 namespace {
@@ -30,6 +35,7 @@ constexpr std::size_t kChangedKeysPerBatch = 65'536;
 constexpr std::chrono::seconds kRetry{10};
 /// A table rebuild commits its progress this often, which bounds the work that a restart loses.
 constexpr std::chrono::seconds kFillCommitInterval{30};
+constexpr const char* kTablesRunbook = ". See manual/operations/recover.md.";
 
 std::size_t signed_bytes(const ExecutedBlock& block) {
   const auto add = [](std::size_t bytes, const EnvelopePtr& envelope) {
@@ -49,25 +55,22 @@ class StoredBlocks {
     std::vector<tables::TableBlock> blocks;
     while (blocks.empty() && next_ < store_.tip().log_size.value) {
       TRY_ASSIGN(const auto leaves, store_.leaves(LogIndex{next_}, kLeavesPerBatch, kLeavesBytesMax));
-      for (const std::string& leaf : leaves) take(leaf, blocks);
+      for (const std::string& leaf : leaves) TRY(take(leaf, blocks));
     }
     return blocks;
   }
 
  private:
-  void take(const std::string& leaf, std::vector<tables::TableBlock>& blocks) {
+  Result<void> take(const std::string& leaf, std::vector<tables::TableBlock>& blocks) {
     ++next_;
-    const auto accepted = decode_accepted_leaf(leaf);
-    KIMBERLITE_ASSERT(accepted, "a stored log entry can be decoded");
-    if (!accepted->empty()) {
-      auto envelope = open_envelope_unverified(*accepted, chain_id_);
-      KIMBERLITE_ASSERT(envelope, "a stored envelope can be parsed");
-      envelopes_.push_back(*std::move(envelope));
-      return;
+    TRY_ASSIGN(const std::string accepted, decode_accepted_leaf(leaf));
+    if (accepted.empty()) {
+      TRY_ASSIGN(const auto header, decode_block_leaf(leaf));
+      blocks.push_back({header.height, header.time_ms, header.first_index, std::exchange(envelopes_, {}), {}});
+    } else {
+      TRY_ASSIGN(envelopes_.emplace_back(), open_envelope_unverified(accepted, chain_id_));
     }
-    const auto header = decode_block_leaf(leaf);
-    KIMBERLITE_ASSERT(header, "a stored block record can be decoded");
-    blocks.push_back({header->height, header->time_ms, header->first_index, std::exchange(envelopes_, {}), {}});
+    return {};
   }
 
   const storage::Snapshot& store_;
@@ -87,6 +90,15 @@ bool is_missing_or_empty(const std::filesystem::path& file) {
 
 Error stopping_error() {
   return {Reason::UNAVAILABLE, "tables", "the node is shutting down"};
+}
+
+/// Turns an exception into an error. Every node writes the same blocks, so an uncaught one could stop the network.
+Result<void> without_exceptions(const std::function<Result<void>()>& work) {
+  try {
+    return work();
+  } catch (const std::exception& thrown) {
+    return fail(Reason::MALFORMED, "exception", thrown.what());
+  }
 }
 
 }  // namespace
@@ -134,6 +146,46 @@ void TableWriter::add(tables::RefusedEvent refused) {
   changed_.notify_one();
 }
 
+TablesState TableWriter::state(TimeMs wall_now, TimeMs steady_now) {
+  using enum TablesState::Phase;
+  const std::shared_ptr<const storage::Snapshot> store = newest_();
+  const std::string name = keyring_ ? "the query tables with decrypted values" : "the query tables";
+  const std::lock_guard lock(mutex_);
+  // The writer would not notice that its open file has been deleted.
+  if (height_ && is_missing_or_empty(file_)) {
+    height_.reset();
+    corruption_suspected_ = true;
+    changed_.notify_one();
+  }
+  const Height next{height_.value_or(Height{}).value + 1};
+  if (failure_) {
+    const std::string what = height_ ? absl::StrCat(" failed at block ", next.value) : " could not be built";
+    const std::string why = absl::StrCat(name, what, ", because ", public_cause(*failure_));
+    return {file_, kFailed, height_, why, why + kTablesRunbook};
+  }
+  TablesState state{file_, kBuilding, height_, name + " are being built"};
+  if (height_) {
+    const auto missing = decode_block_leaf(next <= store->tip().height ? store->record_leaf(next).value_or("") : "");
+    if (!missing || wall_now.value - missing->time_ms.value < kTablesLateMs) {
+      late_since_.reset();
+      return {file_, kCurrent, height_};
+    }
+    state.phase = kBehind;
+    state.why = absl::StrCat(name, " are missing block ", next.value, ", and all blocks finalized since ",
+                             format_time(missing->time_ms));
+  }
+  if (!late_since_) late_since_ = steady_now;
+  // The warning names no block, because the node logs it again whenever its text changes.
+  if (steady_now.value - late_since_->value >= kTablesWarningMs)
+    state.warning = absl::StrCat(name, " are still ", height_ ? "behind the ledger" : "being built", kTablesRunbook);
+  return state;
+}
+
+void TableWriter::set_height(std::optional<Height> height) {
+  const std::lock_guard lock(mutex_);
+  height_ = height;
+}
+
 bool TableWriter::may_be_corruption(const Error& why) const {
   return why.reason == Reason::STORE_CORRUPT || tables::is_inaccessible(file_) ||
          tables::is_inaccessible(refusals_file());
@@ -155,7 +207,7 @@ bool TableWriter::remove_damaged() {
   corruption_suspected_ = false;
   bool removed = false;
   for (const std::filesystem::path& file : {file_, refusals_file()}) {
-    if (!tables::is_damaged(file, [this] { return stopping_.load(); })) continue;
+    if (!tables::is_damaged(file, is_stopping_)) continue;
     if (file == file_) tables_.reset();
     tables::remove_database(file);
     if (!is_missing_or_empty(file)) continue;
@@ -187,13 +239,15 @@ Result<void> TableWriter::write_refusals() {
 
 void TableWriter::run() {
   pthread_setname_np(pthread_self(), "kimberlite-tabl");
-  lower_thread_priority(kLowestPriorityNice);
+  lower_thread_priority();
   std::vector<tables::TableBlock> blocks;
   for (;;) {
     const auto pause_ends = std::chrono::steady_clock::now() + kTableWriteInterval;
-    Result<void> written = write(blocks);
+    Result<void> written = without_exceptions([&] { return write(blocks); });
+    // UNAVAILABLE means that a build waits for blocks from the peers.
+    const bool has_failed = !written && written.error().reason != Reason::UNAVAILABLE;
     if (!written) tables_.reset();
-    if (written) written = write_refusals();
+    if (written) written = without_exceptions([this] { return write_refusals(); });
     if (!written && may_be_corruption(written.error())) {
       tables::remove_database(filling_file());
       corruption_suspected_ = true;
@@ -201,13 +255,15 @@ void TableWriter::run() {
     if (corruption_suspected_ && remove_damaged()) continue;
     std::unique_lock lock(mutex_);
     if (stopping_) return;
+    failure_ = has_failed ? std::optional(written.error()) : std::nullopt;
     if (written) {
       changed_.wait(lock,
                     [this] { return stopping_ || corruption_suspected_ || !waiting_.empty() || !refused_.empty(); });
-      changed_.wait_until(lock, pause_ends, [this] { return stopping_.load(); });
+      changed_.wait_until(lock, pause_ends, is_stopping_);
     } else {
-      log_event(Level::kWarn, "tables_not_written", {{"file", file_.string()}, {"why", written.error().to_string()}});
-      changed_.wait_for(lock, kRetry, [this] { return stopping_.load(); });
+      log_event(Level::kWarn, "tables_not_written",
+                {{"file", file_.string()}, {"why", written.error().without_remedy()}});
+      changed_.wait_for(lock, kRetry, is_stopping_);
     }
     if (stopping_) return;
     blocks = std::exchange(waiting_, {});
@@ -223,9 +279,13 @@ Result<void> TableWriter::write(const std::vector<tables::TableBlock>& blocks) {
       !tables_ || (!blocks.empty() && blocks.back().height.value > tables_->position().height.value + next.size());
   if (misses) return catch_up();
   TRY(add_recoveries());
-  TRY(tables_->add(next));
-  height_ = tables_->position().height.value;
-  return {};
+  Result<void> added = tables_->add(next);
+  // Unless the disk is at fault, add the blocks one by one, so that the tables stop at the block that fails.
+  if (!added && added.error().system_code == 0 && !stopping_)
+    for (const tables::TableBlock& block : next)
+      if (added = tables_->add({block}); !added) break;
+  set_height(tables_->position().height);
+  return added;
 }
 
 // Brings the tables up to date from the store. It uses one transaction, so that readers never see a partial update.
@@ -243,7 +303,7 @@ Result<void> TableWriter::catch_up() {
   }
   tables::remove_database(filling_file());
   TRY(add_recoveries());
-  height_ = tables_->position().height.value;
+  set_height(tables_->position().height);
   return {};
 }
 
@@ -251,7 +311,7 @@ Result<void> TableWriter::add_recoveries() {
   const std::shared_ptr<const storage::Snapshot> store = newest_();
   for (; const auto bytes = store->epoch_link(next_link_); ++next_link_.value) {
     v1::EpochLink link;
-    KIMBERLITE_ASSERT(link.ParseFromString(*bytes), "a stored epoch link can be parsed");
+    if (!link.ParseFromString(*bytes)) return fail(Reason::MALFORMED, "store", "an epoch link cannot be parsed");
     if (const auto recovery = recovery_of(link)) TRY(tables_->add_recovery(*recovery));
   }
   return {};
@@ -262,25 +322,27 @@ Result<void> TableWriter::open() {
   TRY(make_folder(file_.parent_path()));
   std::error_code problem;
   std::filesystem::permissions(file_.parent_path(), std::filesystem::perms::owner_all, problem);
-  if (problem) return fail(Reason::STORE_IO, file_.parent_path().string(), problem.message());
-  auto found = tables::LedgerTables::open_and_migrate(file_, genesis_.chain_id, [this] { return stopping_.load(); });
+  if (problem) return io_failure(file_.parent_path(), "cannot make the folder private", problem.value());
+  auto found = tables::LedgerTables::open_and_migrate(file_, genesis_.chain_id, is_stopping_);
   // Decrypting a value depends on the whole log before it, so tables with decrypted values are never refilled singly.
   if (found && keyring_ && !found->outdated().empty()) found = fail(Reason::NOT_FOUND, file_.string(), "outdated");
+  if (!found && found.error().reason != Reason::NOT_FOUND) return std::unexpected(found.error());
+  set_height(found && found->outdated().empty() ? std::optional(found->position().height) : std::nullopt);
   if (found) {
     if (!found->outdated().empty()) TRY(fill(found->outdated(), found->position().height));
   } else {
-    if (found.error().reason != Reason::NOT_FOUND) return std::unexpected(found.error());
     tables::remove_database(file_);
     TRY(fill({}, Height{}));
     using std::filesystem::perms;
     if (keyring_) std::filesystem::permissions(filling_file(), perms::owner_read | perms::owner_write, problem);
-    if (problem) return fail(Reason::STORE_IO, file_.string(), problem.message());
+    if (problem) return io_failure(file_, "cannot make the file private", problem.value());
     TRY(move_file(filling_file(), file_, IfExists::kReplace));
     found = tables::LedgerTables::open(file_, genesis_.chain_id);
     TRY(found);
   }
   tables_.emplace(*std::move(found));
   tables_->use_keyring(keyring_);
+  tables_->cancel_when(is_stopping_);
   // Readers may have reported the file as missing while it was rebuilt. That is not corruption.
   corruption_suspected_ = false;
   return {};
@@ -292,6 +354,7 @@ Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height 
   if (tables::is_inaccessible(filling_file())) tables::remove_database(filling_file());
   TRY_ASSIGN(auto filling, tables::LedgerTables::open(filling_file(), genesis_.chain_id, names));
   filling.use_keyring(keyring_);
+  filling.cancel_when(is_stopping_);
   if (filling.position() == tables::Position{}) {
     const TimeMs begin{genesis_.genesis->genesis_time_ms()};
     TRY(filling.add_genesis(ledger::genesis_state(genesis_), begin));
@@ -348,7 +411,7 @@ tables::LedgerTables::NextRecords TableWriter::records_since(const storage::Snap
     while (!keys.empty() && records.size() < kRecordsPerBatch) {
       after = std::move(keys.extract(keys.begin()).value());
       auto value = store.get(after);
-      KIMBERLITE_ASSERT(value, "a changed key still has a value, because the state never deletes keys");
+      if (!value) return fail(Reason::MALFORMED, after, "a changed record is missing from the store");
       records.emplace(after, *std::move(value));
     }
     return records;

@@ -1,5 +1,6 @@
-// TableWriter keeps the SQLite query tables (node/tables/) up to date with the log, on its own lowest-priority thread.
+// TableWriter keeps the SQLite query tables (node/tables/) up to date with the log, on its own low-priority thread.
 // It never blocks the core thread. If it falls behind, it drops its queue and reads the missed blocks from the store.
+// A failure never stops the node: the writer reports it in its state, and retries.
 #pragma once
 
 #include <atomic>
@@ -12,12 +13,12 @@
 #include <memory>
 #include <mutex>
 #include <optional>
-#include <set>
-#include <string>
 #include <thread>
 #include <vector>
 
 #include "node/runtime/blocks/execution.h"
+#include "node/runtime/daemon/tables_state.h"
+#include "node/runtime/platform/clock.h"
 #include "node/tables/ledger_tables.h"
 #include "node/tables/refusals.h"
 #include "proto/genesis/genesis.h"
@@ -33,6 +34,10 @@ inline constexpr std::size_t kTableBytesMax = 4UL * 1024 * 1024;
 inline constexpr std::chrono::milliseconds kTableWriteInterval{200};
 /// Maximum number of rejections queued for writing.
 inline constexpr std::size_t kRefusalsWaitingMax = 1'000;
+/// The tables are behind if they lack a final block of this age.
+inline constexpr std::int64_t kTablesLateMs = 5'000;
+/// The operator gets a warning once the tables have not been current for this long.
+inline constexpr std::int64_t kTablesWarningMs = 60'000;
 
 class TableWriter {
  public:
@@ -45,6 +50,7 @@ class TableWriter {
       std::filesystem::path file, const GenesisDocument& genesis, Newest newest,
       std::shared_ptr<const Keyring> keyring = {},
       std::function<Result<void>()> before_new_refusals = [] { return Result<void>(); });
+  /// Interrupts any running statement, and waits for the thread.
   ~TableWriter();
   TableWriter(const TableWriter&) = delete;
   TableWriter& operator=(const TableWriter&) = delete;
@@ -56,8 +62,10 @@ class TableWriter {
   /// Reports an error from reading the tables or refusals file. If it may indicate corruption, the writer checks both
   /// files and rebuilds a damaged one. Thread-safe, and does not wait for the check.
   void report_read_error(const Error& why);
-  /// Returns the height of the newest block in the tables. Thread-safe.
-  [[nodiscard]] Height height() const { return Height{height_.load()}; }
+  /// Returns the state at the given times of the two clocks. Call it regularly: it has a deleted file rebuilt, and
+  /// kTablesWarningMs counts from the first call that finds the tables not current. Thread-safe, and does not wait for
+  /// the writer, which may be stuck.
+  [[nodiscard]] TablesState state(TimeMs wall_now = wall_now_ms(), TimeMs steady_now = steady_now_ms());
   [[nodiscard]] const std::filesystem::path& file() const { return file_; }
   /// Returns the path of the database of rejected submissions, which is in the same folder as the tables.
   [[nodiscard]] std::filesystem::path refusals_file() const { return file_.parent_path() / "refusals.sqlite"; }
@@ -66,6 +74,7 @@ class TableWriter {
   /// Returns the path of the scratch database in which tables are rebuilt before they replace the live ones.
   [[nodiscard]] std::filesystem::path filling_file() const { return file_.parent_path() / "filling.sqlite"; }
   void run();
+  void set_height(std::optional<Height> height);
   [[nodiscard]] bool may_be_corruption(const Error& why) const;
   bool remove_damaged();
   Result<void> write(const std::vector<tables::TableBlock>& blocks);
@@ -86,9 +95,12 @@ class TableWriter {
   const std::function<Result<void>()> before_new_refusals_;
   std::optional<tables::LedgerTables> tables_;  // writer thread only
   Epoch next_link_{1};  // the first epoch that add_recoveries() has not read; writer thread only
-  std::atomic<std::uint64_t> height_{0};
+  const std::function<bool()> is_stopping_ = [this] { return stopping_.load(); };
   std::mutex mutex_;
   std::condition_variable changed_;
+  std::optional<Height> height_;      // as in TablesState
+  std::optional<Error> failure_;      // the error of the last write, if it failed
+  std::optional<TimeMs> late_since_;  // the steady time since which the tables have not been current
   std::vector<tables::TableBlock> waiting_;
   std::size_t waiting_bytes_{};
   std::vector<tables::RefusedEvent> refused_;

@@ -96,10 +96,9 @@ bool Mailer::send(const office::Notice& notice) {
 }
 
 void Mailer::set_status(bool is_progressing, bool are_tables_current, Height height) {
-  const bool is_caught_up = is_progressing && are_tables_current;
   if (is_progressing) has_progressed_ = true;
-  if (std::uint64_t unset = 0; is_caught_up) first_live_height_.compare_exchange_strong(unset, height.value + 1);
-  is_caught_up_ = is_caught_up;
+  if (std::uint64_t unset = 0; is_progressing) first_live_height_.compare_exchange_strong(unset, height.value + 1);
+  is_caught_up_ = is_progressing && are_tables_current;
 }
 
 bool Mailer::is_failing_for(std::string_view trader) const {
@@ -180,9 +179,7 @@ Result<bool> Mailer::follow_log() {
     return {};
   }));
   const std::uint64_t log_size = parts_.log_size().value;
-  std::error_code ignored;
-  if (!is_caught_up_ || cursor.next_index >= log_size || !std::filesystem::exists(parts_.tables_file, ignored))
-    return false;
+  if (!is_caught_up_ || cursor.next_index >= log_size) return false;
   const std::uint64_t retired_before = retired_addresses_;
   TRY_ASSIGN(const NewsBatch batch, read_batch(cursor, log_size));
   if (batch.next_index == cursor.next_index) return false;

@@ -44,16 +44,12 @@ TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
 
   const std::string& node = network.address("EC").grpc;
   const std::string& http = network.address("EC").http;
-  // A node without any block rebuilds its tables at startup, so retry until they are ready.
+  // On a loaded machine, the first build can take longer than a request waits.
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return cli::HttpGet(http, kHttpMs).get("/v1/tables").has_value(); }));
   const auto run_query = [&](const std::vector<std::string>& query) {
     std::vector<std::string> command{"--node", node, "--http", http};
     command.insert(command.end(), query.begin(), query.end());
-    std::string output;
-    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {
-      output = network.run_cli(command).output;
-      return output.find("rebuilding its query tables") == std::string::npos;
-    }));
-    return output;
+    return network.run_cli(command).output;
   };
   const std::string shown = run_query({"show", "BW-0000001"});
   EXPECT_THAT(shown, HasSubstr("has received no updates yet. The certificate may be newer than its data."));

@@ -269,7 +269,7 @@ TEST_F(HttpHandlerTest, StoreErrorReturns500AndIsNotCached) {
 
 TEST_F(HttpHandlerTest, ServesTablesOnceTheyAreBuilt) {
   EXPECT_EQ(get("/v1/today").status, 503U);
-  auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
+  auto tables = tables::Database::open(backend_.tables().file, tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("CREATE TABLE tables (height INTEGER, clock TEXT);"
                   "INSERT INTO tables VALUES (12, '2007-01-31T00:00:00Z');"
@@ -302,7 +302,7 @@ TEST_F(HttpHandlerTest, ServesTablesOnceTheyAreBuilt) {
 }
 
 TEST_F(HttpHandlerTest, WaitForBlocksUntilTheTablesReachTheHeight) {
-  auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
+  auto tables = tables::Database::open(backend_.tables().file, tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("PRAGMA journal_mode = WAL; CREATE TABLE tables (height INTEGER, clock TEXT);"
                   "INSERT INTO tables VALUES (12, '2007-01-31T00:00:00Z')"));
@@ -319,7 +319,7 @@ TEST_F(HttpHandlerTest, TheWaitHeaderWaitsForTheNewestFinalBlockButNeverFails) {
   const auto get_waiting = [this](std::int64_t wait_ms) {
     return handle_request(backend_, {.target = "/v1/tables", .table_wait_ms = wait_ms}).body;
   };
-  auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
+  auto tables = tables::Database::open(backend_.tables().file, tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("PRAGMA journal_mode = WAL; CREATE TABLE tables (height INTEGER, clock TEXT);"
                   "INSERT INTO tables VALUES (1, '2007-01-31T00:00:00Z')"));
@@ -333,7 +333,7 @@ TEST_F(HttpHandlerTest, TheWaitHeaderWaitsForTheNewestFinalBlockButNeverFails) {
 }
 
 TEST_F(HttpHandlerTest, ATradeDraftNeverReadsTablesThatLagBehind) {
-  auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
+  auto tables = tables::Database::open(backend_.tables().file, tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("PRAGMA journal_mode = WAL; CREATE TABLE tables (height INTEGER, clock TEXT);"
                   "INSERT INTO tables VALUES (1, '2007-01-31T00:00:00Z')"));
@@ -343,7 +343,7 @@ TEST_F(HttpHandlerTest, ATradeDraftNeverReadsTablesThatLagBehind) {
 }
 
 TEST_F(HttpHandlerTest, FailingQueryIsABadRequestAndNotARebuild) {
-  auto tables = tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite);
+  auto tables = tables::Database::open(backend_.tables().file, tables::Database::Mode::kWrite);
   ASSERT_TRUE(
       tables->run("CREATE TABLE tables (height INTEGER, clock TEXT); INSERT INTO tables VALUES (1, '');"
                   "CREATE VIEW sums AS SELECT sum(9223372036854775807) AS cents FROM (SELECT 1 UNION ALL SELECT 2)"));
@@ -372,11 +372,11 @@ TEST_F(HttpHandlerTest, ReportsCorruptTablesToTheWriter) {
   std::vector<Reason> reported;
   backend_.report_table_error = [&](const Error& why) { reported.push_back(why.reason); };
   const auto write = [](const std::filesystem::path& file) { std::ofstream(file) << std::string(4'096, 'x'); };
-  write(backend_.tables());
+  write(backend_.tables().file);
   EXPECT_EQ(get("/v1/today").status, 503U);
   EXPECT_EQ(reported, std::vector{Reason::STORE_CORRUPT});
-  std::filesystem::remove(backend_.tables());
-  ASSERT_TRUE(tables::Database::open(backend_.tables(), tables::Database::Mode::kWrite)
+  std::filesystem::remove(backend_.tables().file);
+  ASSERT_TRUE(tables::Database::open(backend_.tables().file, tables::Database::Mode::kWrite)
                   ->run("CREATE TABLE notes (number); CREATE TABLE tables (height, clock);"
                         "INSERT INTO tables VALUES (1, '')"));
   write(backend_.refusals());

@@ -84,7 +84,7 @@ TEST_F(HttpServerTest, HeadReturnsHeadersWithoutBody) {
 
 /// Creates a tables file whose table `notes_notes` has `count` rows.
 void write_notes(const HttpBackend& backend, int count) {
-  auto tables = tables::Database::open(backend.tables(), tables::Database::Mode::kWrite);
+  auto tables = tables::Database::open(backend.tables().file, tables::Database::Mode::kWrite);
   const Result<void> done = tables->run(
       "CREATE TABLE tables (height INTEGER, clock TEXT); INSERT INTO tables VALUES (12, '2007-01-31');"
       "CREATE TABLE notes_notes (key INTEGER PRIMARY KEY, text TEXT) WITHOUT ROWID;"

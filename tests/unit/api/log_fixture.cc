@@ -5,9 +5,21 @@
 #include <algorithm>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/tables/sqlite.h"
 #include "proto/messages/strict.h"
 
 namespace kimberlite::api {
+namespace {
+
+/// The tests write the tables themselves, so the file counts as current at whatever height it states.
+runtime::TablesState state_of_handwritten(const std::filesystem::path& file) {
+  auto database = tables::Database::open(file, tables::Database::Mode::kRead);
+  auto row = database ? database->prepare("SELECT height FROM tables") : std::unexpected(database.error());
+  const bool has_height = row && row->step().value_or(false);
+  return {.file = file, .height = Height{has_height ? static_cast<std::uint64_t>(row->number(0)) : 0}};
+}
+
+}  // namespace
 
 LogFixture::LogFixture(std::size_t entries, v1::LogReaders readers) {
   v1::NetworkRecord network;
@@ -43,7 +55,7 @@ HttpBackend LogFixture::backend() const {
           .readiness = [] { return Readiness{true, ""}; },
           .genesis = [] { return std::string("{}"); },
           .authorize = [](const auto&, const auto&) { return access::Reader{access::AccessScope::kEverything}; },
-          .tables = [this] { return folder_.path() / "tables.sqlite"; },
+          .tables = [this] { return state_of_handwritten(folder_.path() / "tables.sqlite"); },
           .refusals = [this] { return folder_.path() / "refusals.sqlite"; },
           .report_table_error = [](const Error&) {},
           .use_notes = [this](bool /*is_write*/, const auto& work) -> Result<void> {

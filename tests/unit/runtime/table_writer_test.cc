@@ -1,5 +1,5 @@
-// Tests of TableWriter after upgrades, corruption and restarts. Unchanged tables are kept, the rest is rebuilt, and the
-// result must equal a freshly built file. An upgrade is simulated by altering the schema.
+// Tests of TableWriter after upgrades, corruption, failures and restarts. Unchanged tables are kept, the rest is
+// rebuilt, and the result must equal a freshly built file. An upgrade is simulated by altering the schema.
 #include "node/runtime/daemon/table_writer.h"
 
 #include <gmock/gmock.h>
@@ -11,6 +11,8 @@
 #include <chrono>
 #include <fstream>
 #include <functional>
+#include <future>
+#include <stdexcept>
 #include <thread>
 #include <utility>
 
@@ -23,6 +25,7 @@ namespace kimberlite::runtime {
 namespace {
 
 using tables::Database;
+using testing::HasSubstr;
 using testing::IsEmpty;
 
 /// Counts of what the writer has read from the store.
@@ -30,6 +33,9 @@ struct Reads {
   std::atomic<std::uint64_t> first_leaf{std::numeric_limits<std::uint64_t>::max()};
   std::atomic<std::uint64_t> leaves{0};
   std::atomic<std::uint64_t> records{0};
+  std::atomic<std::uint64_t> epoch_links{0};  ///< The writer looks for a new link in each write.
+  /// Runs on the writer's thread, and may change the leaves that it has read.
+  std::function<void(std::vector<std::string>&)> on_leaves = [](const auto&) {};
 };
 
 /// A snapshot that counts reads and truncates the log at a given height. Its state records are still the newest ones.
@@ -52,6 +58,7 @@ class CountedSnapshot final : public storage::Snapshot {
     reads_.first_leaf = std::min(reads_.first_leaf.load(), first.value);
     auto leaves = whole_->leaves(first, std::min(count, tip_.log_size.value - first.value), bytes_max);
     if (leaves) reads_.leaves += leaves->size();
+    if (leaves) reads_.on_leaves(*leaves);
     return leaves;
   }
   std::optional<std::string> get(std::string_view key) const override { return whole_->get(key); }
@@ -73,7 +80,10 @@ class CountedSnapshot final : public storage::Snapshot {
   }
   std::optional<std::string> record_leaf(Height height) const override { return whole_->record_leaf(height); }
   std::optional<Height> height_of(const Digest& block) const override { return whole_->height_of(block); }
-  std::optional<std::string> epoch_link(Epoch epoch) const override { return whole_->epoch_link(epoch); }
+  std::optional<std::string> epoch_link(Epoch epoch) const override {
+    ++reads_.epoch_links;
+    return whole_->epoch_link(epoch);
+  }
   CompactRange log_range() const override { return whole_->log_range(); }
 
  private:
@@ -83,7 +93,7 @@ class CountedSnapshot final : public storage::Snapshot {
 };
 
 /// Polls until the condition holds. Returns false if the test times out. The pause grows, because a check may read the
-/// whole database, and frequent checks would starve the writer, which has the lowest priority.
+/// whole database, and frequent checks would starve the writer, which has a low priority.
 bool wait_until(const std::function<bool()>& holds) {
   constexpr std::chrono::milliseconds kPauseMax{250};
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
@@ -159,15 +169,37 @@ class TableWriterTest : public testing::Test {
   static Height top() { return store_->snapshot()->tip().height; }
 
   std::unique_ptr<TableWriter> writer(Height height = top()) {
-    return std::make_unique<TableWriter>(file_, network_->genesis(), [this, height] {
-      return std::make_shared<CountedSnapshot>(store_->snapshot(), reads_, height);
+    final_height_ = height;
+    return std::make_unique<TableWriter>(file_, network_->genesis(), [this] {
+      return std::make_shared<CountedSnapshot>(store_->snapshot(), reads_, final_height_);
     });
+  }
+
+  /// Returns a writer that has built a new file up to this height.
+  std::unique_ptr<TableWriter> writer_of_new_file(Height height) {
+    std::filesystem::remove_all(file_.parent_path());
+    auto node = writer(height);
+    EXPECT_TRUE(wait_until([&] { return node->state().height == height; }));
+    return node;
+  }
+
+  /// Returns a stored block without its events, and with other changes.
+  static ExecutedPtr block_with(Height height, const StateChanges& changes = {}) {
+    auto block = std::make_shared<ExecutedBlock>();
+    block->header = decode_block_leaf(*store_->snapshot()->record_leaf(height)).value();
+    block->state = std::make_shared<storage::StateOverlay>(store_->snapshot());
+    block->state->apply(changes);
+    return block;
+  }
+
+  static bool reaches(TableWriter& node, TablesState::Phase phase) {
+    return wait_until([&] { return node.state().phase == phase; });
   }
 
   /// Runs a writer until it reaches the end of the log, and then stops it.
   void follow() {
     const auto node = writer();
-    ASSERT_TRUE(wait_until([&] { return node->height() == top(); }));
+    ASSERT_TRUE(wait_until([&] { return node->state().height == top(); }));
   }
 
   /// Runs SQL statements directly on the tables file.
@@ -204,6 +236,7 @@ class TableWriterTest : public testing::Test {
   test::TemporaryFolder folder_;
   const std::filesystem::path file_ = folder_.path() / "tables" / "ledger.sqlite";
   Reads reads_;
+  std::atomic<Height> final_height_;  ///< The height at which the writer's store ends.
 };
 
 /// Writes marker values, which survive only if their tables are not rebuilt.
@@ -273,7 +306,7 @@ TEST_F(TableWriterTest, AddsMissedBlocksWhileRebuildingTables) {
   const Height earlier{4};
   {
     const auto node = writer(earlier);
-    ASSERT_TRUE(wait_until([&] { return node->height() == earlier; }));
+    ASSERT_TRUE(wait_until([&] { return node->state().height == earlier; }));
   }
   change("DROP TABLE event_cert_ship; DROP TABLE certificates_hs; DROP VIEW today");
   std::filesystem::create_directories(file_.parent_path() / "filling.sqlite" / "in the way");
@@ -286,7 +319,7 @@ TEST_F(TableWriterTest, ReadsOnlyTheRecordsThatMissedBlocksChanged) {
   const Height earlier{4};  // two certificates were issued and shipped
   {
     const auto node = writer(earlier);
-    ASSERT_TRUE(wait_until([&] { return node->height() == earlier; }));
+    ASSERT_TRUE(wait_until([&] { return node->state().height == earlier; }));
   }
   change("UPDATE certificates SET exporter_trader = 'old'");
   reads_.records = 0;
@@ -324,7 +357,9 @@ TEST_F(TableWriterTest, ResumesAnInterruptedRebuild) {
       const auto height = database ? rows(*database, "SELECT height FROM tables") : std::unexpected(database.error());
       return height && *height == std::vector<std::string>{"|5"};
     }));
-    EXPECT_EQ(content(file_).value(), before) << "queries see the old tables during the rebuild";
+    EXPECT_EQ(content(file_).value(), before) << "the old tables stay during the rebuild";
+    EXPECT_EQ(node->state().phase, TablesState::Phase::kBuilding);
+    EXPECT_FALSE(node->state().height) << "queries must not meet the old columns";
   }
   EXPECT_EQ(content(file_).value(), before);
   const std::uint64_t log_size = decode_block_leaf(*store_->snapshot()->record_leaf(half))->log_size().value;
@@ -343,6 +378,87 @@ TEST_F(TableWriterTest, RebuildsAFileWithUnexpectedMetadata) {
     follow();
     EXPECT_THAT(differences(), IsEmpty()) << other;
   }
+}
+
+/// Keeps the writer's next transaction inside one statement for ever.
+constexpr const char* kEndlessTrigger =
+    "CREATE VIEW endless AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n;"
+    "CREATE TRIGGER stuck AFTER UPDATE ON tables BEGIN SELECT * FROM endless; END";
+
+TEST_F(TableWriterTest, AWriterThatIsStuckInAStatementWarnsAfterAMinuteAndStops) {
+  const auto node = writer_of_new_file(Height{4});
+  change(kEndlessTrigger);
+  reads_.epoch_links = 0;
+  const ExecutedPtr block = block_with(Height{5});
+  final_height_ = block->header.height;
+  node->add({block});
+  ASSERT_TRUE(wait_until([&] { return reads_.epoch_links > 0; }));
+
+  const auto after = [&](std::int64_t ms) { return node->state(TimeMs{block->header.time_ms.value + ms}, TimeMs{ms}); };
+  EXPECT_EQ(after(kTablesLateMs - 1).phase, TablesState::Phase::kCurrent);
+  EXPECT_EQ(after(kTablesLateMs).phase, TablesState::Phase::kBehind);
+  EXPECT_THAT(after(kTablesLateMs).why, HasSubstr("block 5,"));
+  EXPECT_EQ(after(kTablesLateMs + kTablesWarningMs - 1).warning, "");
+  EXPECT_THAT(after(kTablesLateMs + kTablesWarningMs).warning, HasSubstr("still behind"));
+}
+
+TEST_F(TableWriterTest, ABuildThatIsStuckInAStatementWarnsAfterAMinuteAndStops) {
+  std::filesystem::remove_all(file_.parent_path());
+  std::promise<void> is_filling;
+  reads_.on_leaves = [&](const auto&) {
+    EXPECT_TRUE(Database::open(file_.parent_path() / "filling.sqlite", Database::Mode::kWrite)->run(kEndlessTrigger));
+    is_filling.set_value();
+  };
+  const auto node = writer();
+  is_filling.get_future().wait();
+  EXPECT_EQ(node->state({}, {}).warning, "");
+  EXPECT_THAT(node->state({}, TimeMs{kTablesWarningMs}).warning, HasSubstr("still being built"));
+}
+
+TEST_F(TableWriterTest, ABadRecordFailsAtItsOwnBlock) {
+  for (const char* key : {"network", "no such kind"}) {
+    reads_.on_leaves = [](const auto&) {};
+    const auto node = writer_of_new_file(Height{4});
+    reads_.on_leaves = [](auto& leaves) { leaves.front() = "a retry fails too"; };
+    final_height_ = Height{7};
+    node->add({block_with(Height{5}), block_with(Height{6}, {{key, "\xff"}}), block_with(Height{7})});
+    ASSERT_TRUE(reaches(*node, TablesState::Phase::kFailed)) << key;
+    EXPECT_EQ(node->state().height, Height{5});
+    EXPECT_THAT(node->state().warning, HasSubstr("failed at block 6,"));
+  }
+}
+
+TEST_F(TableWriterTest, ABadLogEntryOrAnExceptionIsAFailureUntilARetrySucceeds) {
+  writer_of_new_file(Height{4});
+  reads_.on_leaves = [](auto& leaves) { leaves.front() = "no leaf"; };
+  EXPECT_TRUE(reaches(*writer(), TablesState::Phase::kFailed));
+
+  std::atomic<bool> throws = true;
+  reads_.on_leaves = [&](const auto&) {
+    if (throws) throw std::out_of_range("a private detail");
+  };
+  testing::internal::CaptureStderr();
+  const auto node = writer();
+  EXPECT_TRUE(reaches(*node, TablesState::Phase::kFailed));
+  EXPECT_THAT(testing::internal::GetCapturedStderr(), HasSubstr("a private detail"));
+  EXPECT_EQ(node->state().why, "the query tables failed at block 5, because an unexpected error occurred");
+  throws = false;
+  ASSERT_TRUE(reaches(*node, TablesState::Phase::kCurrent));
+  EXPECT_EQ(node->state().warning, "");
+  EXPECT_THAT(differences(), IsEmpty());
+}
+
+TEST(FailedTables, RaiseAWarningAndLeaveTheNodeWorking) {
+  TestNetwork network({"BW"});
+  const auto folder = network.configuration("BW").data_dir / "tables";
+  std::filesystem::remove_all(folder);
+  std::ofstream(folder) << "a file in the folder's place";
+  Node& node = network.start("BW");
+  ASSERT_TRUE(wait_until([&] { return node.tables().phase == TablesState::Phase::kFailed; }));
+  EXPECT_THAT(node.status().warnings, testing::Contains(node.tables().warning));
+  EXPECT_THAT(node.status().tables_stale_reason, HasSubstr("could not be built, because a file is inaccessible"));
+  EXPECT_THAT(node.tables().warning, testing::Not(HasSubstr(folder.string())));
+  EXPECT_TRUE(wait_until([&] { return node.status().core.progressing; }));
 }
 
 /// If the test runs as root, switches to an unprivileged user while this object exists, so that file permissions apply.
@@ -408,7 +524,7 @@ TEST_F(TableWriterTest, RebuildsDamagedTables) {
       testing::internal::CaptureStderr();
       {
         auto node = running ? writer() : nullptr;
-        if (node) EXPECT_TRUE(wait_until([&] { return node->height() == top(); }));
+        if (node) EXPECT_TRUE(wait_until([&] { return node->state().height == top(); }));
         damage(file_);
         if (!node) node = writer();
         // Report each read error to the writer, as real readers do, until the file has been rebuilt.
@@ -428,13 +544,21 @@ TEST_F(TableWriterTest, RebuildsDamagedTables) {
 
 TEST_F(TableWriterTest, RebuildsDeletedTablesAfterAReadError) {
   const auto node = writer();
-  ASSERT_TRUE(wait_until([&] { return node->height() == top(); }));
+  ASSERT_TRUE(wait_until([&] { return node->state().height == top(); }));
   std::filesystem::remove_all(file_.parent_path());
   EXPECT_TRUE(wait_until([&] {
     const auto read = content(file_);
     if (!read) node->report_read_error(read.error());
     return read && *read == fresh_;
   }));
+}
+
+TEST_F(TableWriterTest, DeletedTablesCountAsBuildingWithoutAReadError) {
+  const auto node = writer_of_new_file(top());
+  std::filesystem::remove(file_);
+  EXPECT_EQ(node->state().phase, TablesState::Phase::kBuilding);
+  ASSERT_TRUE(reaches(*node, TablesState::Phase::kCurrent));
+  EXPECT_THAT(differences(), IsEmpty());
 }
 
 TEST_F(TableWriterTest, ALockedFileIsNotDamaged) {
@@ -448,7 +572,7 @@ TEST_F(TableWriterTest, ALockedFileIsNotDamaged) {
   node->report_read_error(refused.error());
   ASSERT_TRUE(other->run("ROLLBACK"));
   other = fail(Reason::STORE_IO, "", "closed");
-  ASSERT_TRUE(wait_until([&] { return node->height() == top(); }));
+  ASSERT_TRUE(wait_until([&] { return node->state().height == top(); }));
   EXPECT_EQ(marked(), 2U);
 }
 
