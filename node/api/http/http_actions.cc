@@ -49,15 +49,14 @@ void add_corrections(const guidance::CorrectionReader& reader, const ledger::Blo
 
 }  // namespace
 
-ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request) {
-  const auto query = tables::parse_query(request.target);
-  if (!query) return error_response(query.error());
+Result<ApiResponse> handle_actions(const HttpBackend& backend, const ApiRequest& request) {
+  TRY_ASSIGN(const auto query, tables::parse_query(request.target));
   std::string record;
   std::string hex;
-  for (const tables::Condition& condition : query->conditions) {
+  for (const tables::Condition& condition : query.conditions) {
     if (condition.column != "record" && condition.column != "key")
-      return error_response({Reason::BAD_REQUEST, condition.column, "unknown parameter",
-                             "Use only record and key, as in /v1/actions?record=certificate/NUMBER&key=HEX."});
+      return fail(Reason::BAD_REQUEST, condition.column, "unknown parameter",
+                  "Use only record and key, as in /v1/actions?record=certificate/NUMBER&key=HEX.");
     (condition.column == "record" ? record : hex) = condition.value;
   }
   const auto snapshot = backend.snapshot();
@@ -68,34 +67,31 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
     value = std::move(shown);
     return {};
   };
-  const auto reader = backend.authorize(request.caller, check_access);
-  if (!reader) return error_response(reader.error());
+  TRY_ASSIGN(const auto reader, backend.authorize(request.caller, check_access));
   if (!value)
-    return error_response({Reason::NOT_FOUND, "record", "the ledger has no record with this key",
-                           "Check the record's key, which has a form such as participant/BW."});
+    return fail(Reason::NOT_FOUND, "record", "the ledger has no record with this key",
+                "Check the record's key, which has a form such as participant/BW.");
   const auto bytes = from_hex(hex);
   const auto key = bytes ? PublicKey::from_bytes(*bytes) : std::nullopt;
-  if (!hex.empty() && !key)
-    return error_response({Reason::BAD_REQUEST, "key", "expected a public key of 64 hex digits"});
+  if (!hex.empty() && !key) return fail(Reason::BAD_REQUEST, "key", "expected a public key of 64 hex digits");
 
-  const auto status = backend.status();
-  if (!status) return error_response(status.error());
+  TRY_ASSIGN(const auto status, backend.status());
   const bool has_corrections = facts::is_in_force(*snapshot, RulesFeature::kCorrections);
   json::array next;
   v1::CertificateRecord certificate;
   if (record.starts_with(ledger::key_of<v1::CertificateRecord>()) && certificate.ParseFromString(*value)) {
     const std::string controls = ledger::key_of<v1::ControlsRecord>(certificate.exporter());
     const bool lacks_note =
-        access::redacted_record(*reader, controls, snapshot->get(controls), &*snapshot).has_value() &&
-        guidance::lacks_export_note(*snapshot, TimeMs{status->ledger_time_ms()}, certificate);
+        access::redacted_record(reader, controls, snapshot->get(controls), &*snapshot).has_value() &&
+        guidance::lacks_export_note(*snapshot, TimeMs{status.ledger_time_ms()}, certificate);
     for (const guidance::DueStep& step : guidance::next_steps(
              certificate, guidance::unconnected_sides(*snapshot, certificate), has_corrections, lacks_note))
       next.push_back(json::object{{"event", step.event->name}, {"participant", step.party}, {"duty", step.duty}});
   }
   ValueOpener open;
-  if (certificate.has_declared_value() && access::may_open_values(*reader, certificate)) open = node_opener(backend);
+  if (certificate.has_declared_value() && access::may_open_values(reader, certificate)) open = node_opener(backend);
   const auto place =
-      guidance::next_block(TimeMs{status->ledger_time_ms()}, TimeMs{status->block_time_ms()}, Epoch{status->epoch()});
+      guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
   json::array actions;
   if (key)
     for (guidance::Action& action : guidance::actions_on(*snapshot, place, record, *key, open))
@@ -106,20 +102,20 @@ ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request
   json::object response{{"record", record}, {"next", std::move(next)}, {"actions", std::move(actions)}};
   if (has_corrections) {
     const facts::StateView visible([&](std::string_view name) {
-      return access::redacted_record(*reader, name, snapshot->get(name), &*snapshot).value_or(std::nullopt);
+      return access::redacted_record(reader, name, snapshot->get(name), &*snapshot).value_or(std::nullopt);
     });
-    const auto may_open = [&](const auto&) { return access::may_open_values(*reader); };
+    const auto may_open = [&](const auto&) { return access::may_open_values(reader); };
     // A trader must not learn the price of another trader's deal, so both copies must name it.
     const auto may_open_both = [&](const v1::CorrectionRecord& correction) {
-      return access::may_open_values(*reader, correction.before().certificate()) &&
-             access::may_open_values(*reader, correction.after().certificate());
+      return access::may_open_values(reader, correction.before().certificate()) &&
+             access::may_open_values(reader, correction.after().certificate());
     };
     const RevealedState shown(visible, node_opener(backend), may_open, may_open_both);
     v1::KeyRecord signer;
     if (key) signer.ParseFromString(snapshot->get(ledger::signing_key_key(key->view())).value_or(""));
     add_corrections({*snapshot, shown, ledger::ledger_time(*snapshot, place.time_ms)}, place, record, signer, response);
   }
-  return ApiResponse{200, "application/json", kCacheRevalidate, false, json::serialize(response) + "\n"};
+  return json_response(response);
 }
 
 }  // namespace kimberlite::api

@@ -10,6 +10,6 @@ namespace kimberlite::api {
 
 inline constexpr std::string_view kActionsPath = "/v1/actions";
 
-ApiResponse handle_actions(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_actions(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

@@ -1,6 +1,5 @@
 #include "node/api/http/http_completion.h"
 
-#include <boost/json.hpp>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -80,19 +79,18 @@ guidance::CompletionContext completion_context(const HttpBackend& backend, const
 
 }  // namespace
 
-ApiResponse handle_completion(const HttpBackend& backend, const ApiRequest& request) {
+Result<ApiResponse> handle_completion(const HttpBackend& backend, const ApiRequest& request) {
   const auto parsed = guidance::parse_completion_request(request.body);
   const std::string key = parsed ? parsed->key : "";
-  const auto reader = backend.authorize(
-      request.caller, [&](const access::Reader& caller_identity) { return access::may_dry_run(caller_identity, key); });
-  if (!reader) return error_response(reader.error());
-  if (!parsed) return error_response(parsed.error());
-  const auto status = backend.status();
-  if (!status) return error_response(status.error());
+  TRY_ASSIGN(const auto reader, backend.authorize(request.caller, [&](const access::Reader& caller_identity) {
+    return access::may_dry_run(caller_identity, key);
+  }));
+  TRY(parsed);
+  TRY_ASSIGN(const auto status, backend.status());
   const auto snapshot = backend.snapshot();
-  const auto result = guidance::complete_events(completion_context(backend, *snapshot, *status, *reader), *parsed);
-  if (!result) return error_response(result.error());
-  return ApiResponse{200, "application/json", kCacheRevalidate, false, boost::json::serialize(*result) + "\n"};
+  TRY_ASSIGN(const auto result,
+             guidance::complete_events(completion_context(backend, *snapshot, status, reader), *parsed));
+  return json_response(result);
 }
 
 guidance::RecordLister record_lister(const storage::Snapshot& snapshot, const access::Reader& reader) {

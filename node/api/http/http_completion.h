@@ -13,7 +13,7 @@ inline constexpr std::string_view kCompletePath = "/v1/complete";
 
 /// Handles a request as node/guidance/completion_request.h describes it. Access is checked as for a dry run, and the
 /// response contains only data that the caller may read. The node neither logs nor stores the request.
-ApiResponse handle_completion(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_completion(const HttpBackend& backend, const ApiRequest& request);
 
 /// Returns a function that lists the records that the reader may list. REQUIRES: both arguments outlive it.
 guidance::RecordLister record_lister(const storage::Snapshot& snapshot, const access::Reader& reader);

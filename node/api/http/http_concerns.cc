@@ -105,25 +105,23 @@ facts::Audience audience_of(const HttpBackend& backend, const StateReader& state
   return audience;
 }
 
-ApiResponse handle_concerns(const HttpBackend& backend, const ApiRequest& request) {
-  const auto ids = parse_assessed_ids(request.target);
-  if (!ids) return error_response(ids.error());
+Result<ApiResponse> handle_concerns(const HttpBackend& backend, const ApiRequest& request) {
+  TRY_ASSIGN(const auto ids, parse_assessed_ids(request.target));
   const auto snapshot = backend.snapshot();
-  const auto reader = backend.authorize(request.caller, [&](const access::Reader& identity) -> Result<void> {
+  TRY_ASSIGN(const auto reader, backend.authorize(request.caller, [&](const access::Reader& identity) -> Result<void> {
     if (identity.scope == access::AccessScope::kEverything) return {};
-    for (const std::string& id : *ids) {
+    for (const std::string& id : ids) {
       const std::string key = key_of_assessed(*snapshot, id);
       TRY(access::redacted_record(identity, key, snapshot->get(key)));
     }
     return {};
-  });
-  if (!reader) return error_response(reader.error());
+  }));
 
   const TimeMs now = ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms);
-  const facts::Audience audience = audience_of(backend, *snapshot, *reader);
+  const facts::Audience audience = audience_of(backend, *snapshot, reader);
   facts::Assessor assessor(*snapshot, now, audience);
   boost::json::array records;
-  for (const std::string& id : *ids) {
+  for (const std::string& id : ids) {
     boost::json::object record{{"number", id}};
     facts::add_to_json(assess_requested(assessor, *snapshot, audience, id), record);
     records.emplace_back(std::move(record));

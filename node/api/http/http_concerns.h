@@ -19,6 +19,6 @@ inline constexpr std::size_t kAssessedRecordsMax = 200;
 facts::Audience audience_of(const HttpBackend& backend, const StateReader& state, const access::Reader& reader);
 
 /// Fails with NOT_A_PARTICIPANT unless the caller may read every record, and with BAD_REQUEST for invalid parameters.
-ApiResponse handle_concerns(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_concerns(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

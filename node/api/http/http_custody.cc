@@ -67,16 +67,12 @@ Result<bool> wants_related_records(const ApiRequest& request) {
   return false;
 }
 
-ApiResponse handle_custody(const HttpBackend& backend, const ApiRequest& request, std::string_view number) {
-  if (const auto reader = backend.authorize(request.caller, access::may_read_log); !reader)
-    return error_response(reader.error());
+Result<ApiResponse> handle_custody(const HttpBackend& backend, const ApiRequest& request, std::string_view number) {
+  TRY(backend.authorize(request.caller, access::may_read_log));
   if (!is_certificate_id(number))
-    return error_response(
-        {Reason::BAD_REQUEST, "number", "expected a certificate's number or id, as in /v1/custody/BW-0002601"});
-  const Result<bool> with_related = wants_related_records(request);
-  if (!with_related) return error_response(with_related.error());
-  auto response = evidence_response(backend, std::string(number), *with_related);
-  return response ? *std::move(response) : error_response(response.error());
+    return fail(Reason::BAD_REQUEST, "number", "expected a certificate's number or id, as in /v1/custody/BW-0002601");
+  TRY_ASSIGN(const auto with_related, wants_related_records(request));
+  return evidence_response(backend, std::string(number), with_related);
 }
 
 }  // namespace kimberlite::api

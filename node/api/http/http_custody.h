@@ -16,6 +16,6 @@ Result<bool> wants_related_records(const ApiRequest& request);
 
 /// Responds with the file. `number` is an id or a printed number. The reader must be allowed to read the log, because
 /// the file holds whole records of other parties.
-ApiResponse handle_custody(const HttpBackend& backend, const ApiRequest& request, std::string_view number);
+Result<ApiResponse> handle_custody(const HttpBackend& backend, const ApiRequest& request, std::string_view number);
 
 }  // namespace kimberlite::api

@@ -109,34 +109,6 @@ json::object block_to_json(std::string_view record_leaf) {
           {"recovery", header.is_recovery}};
 }
 
-Result<json::object> list_blocks(const HttpBackend& backend, const access::Caller& caller, std::string_view query) {
-  TRY(backend.authorize(caller, may_read_blocks));
-  TRY_ASSIGN(const ListRange range, parse_list_range(query));
-  const auto snapshot = backend.snapshot();
-  json::array blocks;
-  for (const std::uint64_t height : range.numbers_up_to(snapshot->tip().height.value))
-    blocks.push_back(block_to_json(record_leaf_at(*snapshot, Height{height})));
-  return json::object{{"height", snapshot->tip().height.value}, {"blocks", std::move(blocks)}};
-}
-
-Result<json::object> find_block(const HttpBackend& backend, const access::Caller& caller, std::string_view name,
-                                std::string_view query) {
-  TRY(backend.authorize(caller, may_read_blocks));
-  TRY(check_no_parameters(query));
-  const auto snapshot = backend.snapshot();
-  // Try the digest first, because it may consist only of decimal digits.
-  const auto digest = Digest::from_hex(name);
-  const auto number = digest ? snapshot->height_of(*digest).value_or(Height{}).value : parse_whole_number(name);
-  if (!number)
-    return fail(Reason::BAD_REQUEST, "block", "a block is named by its height or by its digest of 64 hex digits",
-                "Use a path such as /v1/block/1.");
-  const std::uint64_t newest = snapshot->tip().height.value;
-  if (*number == 0 || *number > newest)
-    return fail(Reason::NOT_FOUND, "block", "this node has no such block",
-                "Heights start at 1, and the node's final height is " + std::to_string(newest) + ".");
-  return block_to_json(record_leaf_at(*snapshot, Height{*number}));
-}
-
 Epoch current_epoch_of(const storage::Snapshot& snapshot) {
   if (snapshot.tip().height.value == 0) return Epoch{1};
   const BlockHeader newest = header_of_stored(record_leaf_at(snapshot, snapshot.tip().height));
@@ -172,29 +144,6 @@ json::object epoch_to_json(const HttpBackend& backend, const storage::Snapshot& 
   return object;
 }
 
-Result<json::object> list_epochs(const HttpBackend& backend, std::string_view query) {
-  TRY_ASSIGN(const ListRange range, parse_list_range(query));
-  const auto snapshot = backend.snapshot();
-  const Epoch current = current_epoch_of(*snapshot);
-  json::array epochs;
-  for (const std::uint64_t epoch : range.numbers_up_to(current.value))
-    epochs.push_back(epoch_to_json(backend, *snapshot, Epoch{epoch}));
-  return json::object{{"epoch", current.value}, {"epochs", std::move(epochs)}};
-}
-
-Result<json::object> find_epoch(const HttpBackend& backend, std::string_view name, std::string_view query) {
-  TRY(check_no_parameters(query));
-  const auto number = parse_whole_number(name);
-  if (!number)
-    return fail(Reason::BAD_REQUEST, "epoch", "an epoch is named by its number", "Use a path such as /v1/epoch/1.");
-  const auto snapshot = backend.snapshot();
-  const Epoch current = current_epoch_of(*snapshot);
-  if (*number == 0 || *number > current.value)
-    return fail(Reason::NOT_FOUND, "epoch", "this node has no such epoch",
-                "Epochs start at 1, and the current epoch is " + std::to_string(current.value) + ".");
-  return epoch_to_json(backend, *snapshot, Epoch{*number});
-}
-
 /// Returns a pair that this node has seen in the form of a ledger record, without the facts of a report.
 v1::EvidenceRecord unreported_evidence(const std::string& pair_bytes) {
   v1::EvidencePair pair;
@@ -226,9 +175,65 @@ json::object evidence_to_json(const v1::EvidenceRecord& record) {
   return object;
 }
 
-Result<json::object> list_misbehaviour(const HttpBackend& backend, const access::Caller& caller,
-                                       std::string_view query) {
-  TRY(check_no_parameters(query));
+std::string_view query_string_of(const ApiRequest& request) {
+  const std::size_t mark = request.target.find('?');
+  return mark == std::string::npos ? std::string_view() : std::string_view(request.target).substr(mark + 1);
+}
+
+}  // namespace
+
+Result<ApiResponse> handle_block_list(const HttpBackend& backend, const ApiRequest& request) {
+  TRY(backend.authorize(request.caller, may_read_blocks));
+  TRY_ASSIGN(const ListRange range, parse_list_range(query_string_of(request)));
+  const auto snapshot = backend.snapshot();
+  json::array blocks;
+  for (const std::uint64_t height : range.numbers_up_to(snapshot->tip().height.value))
+    blocks.push_back(block_to_json(record_leaf_at(*snapshot, Height{height})));
+  return json_response({{"height", snapshot->tip().height.value}, {"blocks", std::move(blocks)}});
+}
+
+Result<ApiResponse> handle_block(const HttpBackend& backend, const ApiRequest& request, std::string_view name) {
+  TRY(backend.authorize(request.caller, may_read_blocks));
+  TRY(check_no_parameters(query_string_of(request)));
+  const auto snapshot = backend.snapshot();
+  // Try the digest first, because it may consist only of decimal digits.
+  const auto digest = Digest::from_hex(name);
+  const auto number = digest ? snapshot->height_of(*digest).value_or(Height{}).value : parse_whole_number(name);
+  if (!number)
+    return fail(Reason::BAD_REQUEST, "block", "a block is named by its height or by its digest of 64 hex digits",
+                "Use a path such as /v1/block/1.");
+  const std::uint64_t newest = snapshot->tip().height.value;
+  if (*number == 0 || *number > newest)
+    return fail(Reason::NOT_FOUND, "block", "this node has no such block",
+                "Heights start at 1, and the node's final height is " + std::to_string(newest) + ".");
+  return json_response(block_to_json(record_leaf_at(*snapshot, Height{*number})));
+}
+
+Result<ApiResponse> handle_epoch_list(const HttpBackend& backend, const ApiRequest& request) {
+  TRY_ASSIGN(const ListRange range, parse_list_range(query_string_of(request)));
+  const auto snapshot = backend.snapshot();
+  const Epoch current = current_epoch_of(*snapshot);
+  json::array epochs;
+  for (const std::uint64_t epoch : range.numbers_up_to(current.value))
+    epochs.push_back(epoch_to_json(backend, *snapshot, Epoch{epoch}));
+  return json_response({{"epoch", current.value}, {"epochs", std::move(epochs)}});
+}
+
+Result<ApiResponse> handle_epoch(const HttpBackend& backend, const ApiRequest& request, std::string_view name) {
+  TRY(check_no_parameters(query_string_of(request)));
+  const auto number = parse_whole_number(name);
+  if (!number)
+    return fail(Reason::BAD_REQUEST, "epoch", "an epoch is named by its number", "Use a path such as /v1/epoch/1.");
+  const auto snapshot = backend.snapshot();
+  const Epoch current = current_epoch_of(*snapshot);
+  if (*number == 0 || *number > current.value)
+    return fail(Reason::NOT_FOUND, "epoch", "this node has no such epoch",
+                "Epochs start at 1, and the current epoch is " + std::to_string(current.value) + ".");
+  return json_response(epoch_to_json(backend, *snapshot, Epoch{*number}));
+}
+
+Result<ApiResponse> handle_misbehaviour(const HttpBackend& backend, const ApiRequest& request) {
+  TRY(check_no_parameters(query_string_of(request)));
   json::array evidence;
   bool more = false;
   std::set<std::tuple<std::string, std::uint64_t, std::uint64_t, std::uint64_t>> listed;
@@ -238,7 +243,7 @@ Result<json::object> list_misbehaviour(const HttpBackend& backend, const access:
     if (!more) evidence.push_back(evidence_to_json(record));
   };
   // A node that a recovery conflict has halted authorizes nobody, but must still report that conflict.
-  const auto reader = backend.authorize(caller, [](const access::Reader&) { return Result<void>(); });
+  const auto reader = backend.authorize(request.caller, [](const access::Reader&) { return Result<void>(); });
   if (!reader && reader.error().reason != Reason::UNAVAILABLE) return std::unexpected(reader.error());
   const std::string prefix = ledger::key_of<v1::EvidenceRecord>();
   if (reader && access::may_list_records(*reader, prefix)) {
@@ -252,39 +257,8 @@ Result<json::object> list_misbehaviour(const HttpBackend& backend, const access:
     if (more) break;
     add(unreported_evidence(pair));
   }
-  return json::object{
-      {"evidence", std::move(evidence)}, {"recovery_conflicts", backend.recovery_conflicts().size()}, {"more", more}};
-}
-
-std::string_view query_string_of(const ApiRequest& request) {
-  const std::size_t mark = request.target.find('?');
-  return mark == std::string::npos ? std::string_view() : std::string_view(request.target).substr(mark + 1);
-}
-
-ApiResponse explorer_response(const Result<json::object>& result) {
-  return result ? json_response(*result) : error_response(result.error());
-}
-
-}  // namespace
-
-ApiResponse handle_block_list(const HttpBackend& backend, const ApiRequest& request) {
-  return explorer_response(list_blocks(backend, request.caller, query_string_of(request)));
-}
-
-ApiResponse handle_block(const HttpBackend& backend, const ApiRequest& request, std::string_view name) {
-  return explorer_response(find_block(backend, request.caller, name, query_string_of(request)));
-}
-
-ApiResponse handle_epoch_list(const HttpBackend& backend, const ApiRequest& request) {
-  return explorer_response(list_epochs(backend, query_string_of(request)));
-}
-
-ApiResponse handle_epoch(const HttpBackend& backend, const ApiRequest& request, std::string_view number) {
-  return explorer_response(find_epoch(backend, number, query_string_of(request)));
-}
-
-ApiResponse handle_misbehaviour(const HttpBackend& backend, const ApiRequest& request) {
-  return explorer_response(list_misbehaviour(backend, request.caller, query_string_of(request)));
+  return json_response(
+      {{"evidence", std::move(evidence)}, {"recovery_conflicts", backend.recovery_conflicts().size()}, {"more", more}});
 }
 
 }  // namespace kimberlite::api

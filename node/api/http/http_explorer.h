@@ -27,10 +27,10 @@ inline constexpr std::uint64_t kExplorerPageMax = 100;
 
 // The response is 400 for an invalid or unknown parameter, 403 if the reader may not read blocks, and 404 for a block
 // or epoch that this node does not have.
-ApiResponse handle_block_list(const HttpBackend& backend, const ApiRequest& request);
-ApiResponse handle_block(const HttpBackend& backend, const ApiRequest& request, std::string_view name);
-ApiResponse handle_epoch_list(const HttpBackend& backend, const ApiRequest& request);
-ApiResponse handle_epoch(const HttpBackend& backend, const ApiRequest& request, std::string_view number);
-ApiResponse handle_misbehaviour(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_block_list(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_block(const HttpBackend& backend, const ApiRequest& request, std::string_view name);
+Result<ApiResponse> handle_epoch_list(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_epoch(const HttpBackend& backend, const ApiRequest& request, std::string_view name);
+Result<ApiResponse> handle_misbehaviour(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

@@ -89,7 +89,7 @@ std::string_view path_of(const ApiRequest& request) {
   return std::string_view(request.target).substr(0, request.target.find('?'));
 }
 
-ApiResponse handle_tile(const HttpBackend& backend, const ApiRequest& request) {
+Result<ApiResponse> handle_tile(const HttpBackend& backend, const ApiRequest& request) {
   const auto tile = parse_tile_path(path_of(request));
   if (!tile)
     return text_response(400, "invalid tile path: expected /tile/<L>/<N>[.p/<W>] or /tile/entries/<N>[.p/<W>]");
@@ -105,44 +105,45 @@ ApiResponse handle_tile(const HttpBackend& backend, const ApiRequest& request) {
   auto bytes = tile->entries ? snapshot->entry_bundle(tile->index, tile->width)
                              : snapshot->tile(tile->level, tile->index, tile->width);
   if (!bytes) return text_response(500, bytes.error().to_string());
-  if (!tile->entries) return {200, kBytes, kCacheImmutable, true, *std::move(bytes)};  // hashes do not compress
+  // Hashes do not compress.
+  if (!tile->entries) return ApiResponse{200, kBytes, kCacheImmutable, true, *std::move(bytes)};
   // Tiles can be cached forever, even partial ones: when the log grows, the longer tile gets a different path.
   const bool is_public = !is_for_members(*snapshot);
   const std::string_view cached = is_public ? kCacheImmutable : kCacheNoStore;
-  if (!request.accepts_gzip) return {200, kBytes, cached, is_public, *std::move(bytes), "Accept-Encoding"};
-  return {200, kBytes, cached, is_public, gzip(*bytes), "Accept-Encoding", "gzip"};
+  if (!request.accepts_gzip) return ApiResponse{200, kBytes, cached, is_public, *std::move(bytes), "Accept-Encoding"};
+  return ApiResponse{200, kBytes, cached, is_public, gzip(*bytes), "Accept-Encoding", "gzip"};
 }
 
 // The User-Agent of the command-line client of release 0.1.0. That client rejects witness cosignatures as forged, so it
 // is served checkpoints without them.
 constexpr std::string_view kLegacyUserAgent = "kimberlite";
 
-ApiResponse handle_checkpoint(const HttpBackend& backend, const ApiRequest& request) {
+Result<ApiResponse> handle_checkpoint(const HttpBackend& backend, const ApiRequest& request) {
   auto [note, cosigned, validators] = backend.checkpoint();
   if (note.empty()) return text_response(404, "no checkpoint has been published yet");
   std::string& served = request.user_agent == kLegacyUserAgent ? note : cosigned;
-  return {200, kText, kCacheRevalidate, true, std::move(served), "User-Agent"};
+  return ApiResponse{200, kText, kCacheRevalidate, true, std::move(served), "User-Agent"};
 }
 
-ApiResponse handle_log_keys(const HttpBackend& backend, const ApiRequest& /*request*/) {
+Result<ApiResponse> handle_log_keys(const HttpBackend& backend, const ApiRequest& /*request*/) {
   const std::string origin = network_record(*backend.snapshot()).network_name();
   std::string lines;
   for (const NoteVerifier& key : log_keys(backend.checkpoint().validators, origin)) lines += key.to_string() + "\n";
-  return {200, kText, kCacheRevalidate, true, std::move(lines)};
+  return ApiResponse{200, kText, kCacheRevalidate, true, std::move(lines)};
 }
 
-ApiResponse handle_log_policy(const HttpBackend& backend, const ApiRequest& /*request*/) {
+Result<ApiResponse> handle_log_policy(const HttpBackend& backend, const ApiRequest& /*request*/) {
   const std::string origin = network_record(*backend.snapshot()).network_name();
-  return {200, kText, kCacheRevalidate, true, log_policy(backend.checkpoint().validators, origin)};
+  return ApiResponse{200, kText, kCacheRevalidate, true, log_policy(backend.checkpoint().validators, origin)};
 }
 
-ApiResponse handle_epochs(const HttpBackend& backend, const ApiRequest& /*request*/) {
+Result<ApiResponse> handle_epochs(const HttpBackend& backend, const ApiRequest& /*request*/) {
   v1::EpochChain chain;
   add_epoch_links(*backend.snapshot(), LogSize{std::numeric_limits<std::uint64_t>::max()}, *chain.mutable_links());
-  return {200, kBytes, kCacheRevalidate, true, serialize_canonical(chain)};
+  return ApiResponse{200, kBytes, kCacheRevalidate, true, serialize_canonical(chain)};
 }
 
-ApiResponse handle_readiness(const HttpBackend& backend, const ApiRequest& /*request*/) {
+Result<ApiResponse> handle_readiness(const HttpBackend& backend, const ApiRequest& /*request*/) {
   const auto readiness = backend.readiness();
   std::string text = readiness.ready ? "ready" : readiness.why;
   for (const std::string& warning : readiness.warnings)
@@ -150,26 +151,26 @@ ApiResponse handle_readiness(const HttpBackend& backend, const ApiRequest& /*req
   return text_response(readiness.ready ? 200 : 503, std::move(text));
 }
 
-ApiResponse handle_liveness(const HttpBackend& /*backend*/, const ApiRequest& /*request*/) {
+Result<ApiResponse> handle_liveness(const HttpBackend& /*backend*/, const ApiRequest& /*request*/) {
   return text_response(200, "alive");
 }
 
-ApiResponse handle_metrics(const HttpBackend& backend, const ApiRequest& /*request*/) {
-  return {200, "text/plain; version=0.0.4; charset=utf-8", kCacheRevalidate, false, backend.metrics()};
+Result<ApiResponse> handle_metrics(const HttpBackend& backend, const ApiRequest& /*request*/) {
+  return ApiResponse{200, "text/plain; version=0.0.4; charset=utf-8", kCacheRevalidate, false, backend.metrics()};
 }
 
-ApiResponse handle_genesis(const HttpBackend& backend, const ApiRequest& /*request*/) {
-  return {200, kJson, kCacheRevalidate, true, backend.genesis()};
+Result<ApiResponse> handle_genesis(const HttpBackend& backend, const ApiRequest& /*request*/) {
+  return ApiResponse{200, kJson, kCacheRevalidate, true, backend.genesis()};
 }
 
-ApiResponse handle_document(const HttpBackend& backend, const ApiRequest& request, std::string_view id) {
+Result<ApiResponse> handle_document(const HttpBackend& backend, const ApiRequest& request, std::string_view id) {
   ApiResponse response = handle_document_download(backend, request, id);
   // Caches must keep neither a file nor a refusal, because a document's party can change who may read it.
   response.cache_control = kCacheNoStore;
   return response;
 }
 
-ApiResponse handle_page(const HttpBackend& backend, const ApiRequest& request) {
+Result<ApiResponse> handle_page(const HttpBackend& backend, const ApiRequest& request) {
   const auto snapshot = backend.snapshot();
   auto page = console::page_at(path_of(request), index_html(network_record(*snapshot).network_name(), snapshot->tip()));
   if (!page) return text_response(404, "no such path; the page at / lists the available paths");
@@ -183,9 +184,9 @@ bool names_office_write(const ApiRequest& request) {
   return is_office_post_path(path_of(request));
 }
 
-using RouteHandler = ApiResponse (*)(const HttpBackend&, const ApiRequest&);
+using RouteHandler = Result<ApiResponse> (*)(const HttpBackend&, const ApiRequest&);
 /// A handler that also takes the part of the path after the route's prefix.
-using SubpathHandler = ApiResponse (*)(const HttpBackend&, const ApiRequest&, std::string_view);
+using SubpathHandler = Result<ApiResponse> (*)(const HttpBackend&, const ApiRequest&, std::string_view);
 
 /// Whether a route takes POST requests. Unless it takes only those, it also takes GET and HEAD.
 enum class Post : std::uint8_t { kNever, kAlso, kOnly };
@@ -289,9 +290,10 @@ ApiResponse handle_request(const HttpBackend& backend, const ApiRequest& request
     if (const auto known = check_documented_parameters(request.target); !known) return error_response(known.error());
   }
   const auto* handler = std::get_if<RouteHandler>(&route.handler);
-  ApiResponse response =
+  Result<ApiResponse> handled =
       handler != nullptr ? (*handler)(backend, request)
                          : std::get<SubpathHandler>(route.handler)(backend, request, path.substr(route.path.size()));
+  ApiResponse response = handled ? *std::move(handled) : error_response(handled.error());
   if (path.starts_with(kApiPrefix) && response.cache_control == kCacheRevalidate &&
       has_private_responses(*backend.snapshot()))
     response.cache_control = kCacheNoStore;

@@ -97,18 +97,17 @@ Result<void> check_key_length(std::string_view key) {
 
 }  // namespace
 
-ApiResponse handle_status(const HttpBackend& backend, const ApiRequest& request) {
-  const auto status = backend.status();
-  if (!status) return error_response(status.error());
-  json::object object = message_to_json(*status, all_fields(*status));
+Result<ApiResponse> handle_status(const HttpBackend& backend, const ApiRequest& request) {
+  TRY_ASSIGN(const auto status, backend.status());
+  json::object object = message_to_json(status, all_fields(status));
   object["operator_contact"] = backend.operator_contact;
   object["log_readers"] = is_for_members(*backend.snapshot()) ? "members" : "public";
   add_value_access(backend, request.caller, object);
   return json_response(object);
 }
 
-ApiResponse handle_record(const HttpBackend& backend, const ApiRequest& request, std::string_view name) {
-  if (const auto checked = check_key_length(name); !checked) return error_response(checked.error());
+Result<ApiResponse> handle_record(const HttpBackend& backend, const ApiRequest& request, std::string_view name) {
+  TRY(check_key_length(name));
   const std::string key(name);
   const auto snapshot = backend.snapshot();
   std::optional<std::string> value;
@@ -117,76 +116,65 @@ ApiResponse handle_record(const HttpBackend& backend, const ApiRequest& request,
     value = std::move(shown);
     return {};
   };
-  if (const auto reader = backend.authorize(request.caller, check_access); !reader)
-    return error_response(reader.error());
-  if (!value) return error_response({Reason::NOT_FOUND, key, "the ledger has no record with this key"});
-  const auto record = parse_state_value(key, *value);
-  if (!record) return error_response(record.error());
-  return json_response({{"key", key}, {"height", snapshot->tip().height.value}, {"record", record_to_json(**record)}});
+  TRY(backend.authorize(request.caller, check_access));
+  if (!value) return fail(Reason::NOT_FOUND, key, "the ledger has no record with this key");
+  TRY_ASSIGN(const auto record, parse_state_value(key, *value));
+  return json_response({{"key", key}, {"height", snapshot->tip().height.value}, {"record", record_to_json(*record)}});
 }
 
-ApiResponse handle_proof(const HttpBackend& backend, const ApiRequest& request, std::string_view name) {
-  if (const auto checked = check_key_length(name); !checked) return error_response(checked.error());
+Result<ApiResponse> handle_proof(const HttpBackend& backend, const ApiRequest& request, std::string_view name) {
+  TRY(check_key_length(name));
   const std::string key(name);
   const auto at = backend.snapshot();
   const auto check_access = [&](const access::Reader& reader) {
     return may_read_record(reader, key, at->get(key), &*backend.snapshot());
   };
-  const auto reader = backend.authorize(request.caller, check_access);
-  if (!reader) return error_response(reader.error());
-  const Result<bool> with_related = wants_related_records(request);
-  if (!with_related) return error_response(with_related.error());
-  auto proof = backend.prove(*at, key);
-  if (!proof) return error_response(proof.error());
-  if (*with_related) add_related(*at, *reader, *proof);
-  return {200, "application/octet-stream", kCacheRevalidate, false, serialize_canonical(*proof)};
+  TRY_ASSIGN(const auto reader, backend.authorize(request.caller, check_access));
+  TRY_ASSIGN(const auto with_related, wants_related_records(request));
+  TRY_ASSIGN(auto proof, backend.prove(*at, key));
+  if (with_related) add_related(*at, reader, proof);
+  return ApiResponse{200, "application/octet-stream", kCacheRevalidate, false, serialize_canonical(proof)};
 }
 
-ApiResponse handle_envelope(const HttpBackend& backend, const ApiRequest& request, std::string_view id) {
+Result<ApiResponse> handle_envelope(const HttpBackend& backend, const ApiRequest& request, std::string_view id) {
   constexpr unsigned kUnprocessable = 422;
-  const auto wants = wants_422_for_refusal(request.target);
-  if (!wants) return error_response(wants.error());
+  TRY_ASSIGN(const auto wants, wants_422_for_refusal(request.target));
   const auto format_response = [&](const auto& response) {
     if (!response) return error_response(response.error());
     ApiResponse http_response = json_response(outcome_to_json(*response));
-    if (*wants && response->outcome() == v1::OUTCOME_REFUSED) http_response.status = kUnprocessable;
+    if (wants && response->outcome() == v1::OUTCOME_REFUSED) http_response.status = kUnprocessable;
     return http_response;
   };
   if (request.is_post) return format_response(backend.submit(request.body));
   const auto digest = Digest::from_hex(id);
-  if (!digest) return error_response({Reason::BAD_REQUEST, "envelope", "expected an envelope id of 64 hex digits"});
+  if (!digest) return fail(Reason::BAD_REQUEST, "envelope", "expected an envelope id of 64 hex digits");
   return format_response(backend.find(*digest));
 }
 
-ApiResponse handle_envelopes(const HttpBackend& backend, const ApiRequest& request) {
-  const auto envelopes = read_envelopes(request.body);
-  if (!envelopes) return error_response(envelopes.error());
-  const auto responses = backend.submit_many(*envelopes);
-  if (!responses) return error_response(responses.error());
+Result<ApiResponse> handle_envelopes(const HttpBackend& backend, const ApiRequest& request) {
+  TRY_ASSIGN(const auto envelopes, read_envelopes(request.body));
+  TRY_ASSIGN(const auto responses, backend.submit_many(envelopes));
   json::array list;
-  for (const v1::SubmitResponse& response : *responses) list.push_back(outcome_to_json(response));
+  for (const v1::SubmitResponse& response : responses) list.push_back(outcome_to_json(response));
   return json_response({{"envelopes", std::move(list)}});
 }
 
-ApiResponse handle_dry_run(const HttpBackend& backend, const ApiRequest& request) {
-  const auto query = tables::parse_query(request.target);
-  if (!query) return error_response(query.error());
-  const std::string key = query->conditions.empty() ? "" : query->conditions.front().value;
-  const auto reader = backend.authorize(
-      request.caller, [&](const access::Reader& caller_identity) { return access::may_dry_run(caller_identity, key); });
-  if (!reader) return error_response(reader.error());
-  const auto envelope = unsigned_envelope(request.body, key);
-  if (!envelope) return error_response(envelope.error());
-  const auto status = backend.status();
-  if (!status) return error_response(status.error());
+Result<ApiResponse> handle_dry_run(const HttpBackend& backend, const ApiRequest& request) {
+  TRY_ASSIGN(const auto query, tables::parse_query(request.target));
+  const std::string key = query.conditions.empty() ? "" : query.conditions.front().value;
+  TRY_ASSIGN(const auto reader, backend.authorize(request.caller, [&](const access::Reader& caller_identity) {
+    return access::may_dry_run(caller_identity, key);
+  }));
+  TRY_ASSIGN(const auto envelope, unsigned_envelope(request.body, key));
+  TRY_ASSIGN(const auto status, backend.status());
   const auto snapshot = backend.snapshot();
   const auto place =
-      guidance::next_block(TimeMs{status->ledger_time_ms()}, TimeMs{status->block_time_ms()}, Epoch{status->epoch()});
-  const auto applied = guidance::dry_run(*snapshot, place, backend.genesis_time, **envelope);
+      guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
+  const auto applied = guidance::dry_run(*snapshot, place, backend.genesis_time, *envelope);
   if (!applied) {
-    if (!status->progressing()) return error_response(stale_node_error(status->why()));
+    if (!status.progressing()) return error_response(stale_node_error(status.why()));
     const ledger::Refusal refusal =
-        access::redacted_refusal(*snapshot, snapshot->tip().block_time_ms, **envelope, applied.error());
+        access::redacted_refusal(*snapshot, snapshot->tip().block_time_ms, *envelope, applied.error());
     json::object result = error_to_json({refusal.reason, refusal.field, refusal.message});
     result["refusal"] = json::object(result);
     result["accepted"] = false;
@@ -194,24 +182,23 @@ ApiResponse handle_dry_run(const HttpBackend& backend, const ApiRequest& request
   }
   json::object records;
   for (const auto& [name, value] : applied->changes) {
-    const auto shown = redacted_record(*reader, name, value);
+    const auto shown = redacted_record(reader, name, value);
     if (!shown || !*shown) continue;
     if (const auto record = parse_state_value(name, **shown)) records[name] = record_to_json(**record);
   }
   return json_response({{"accepted", true}, {"records", std::move(records)}});
 }
 
-ApiResponse handle_qr_code(const HttpBackend& /*backend*/, const ApiRequest& request) {
+Result<ApiResponse> handle_qr_code(const HttpBackend& /*backend*/, const ApiRequest& request) {
   constexpr std::size_t kTextMax = 1'000;
   constexpr int kQuiet = 4;  // width of the blank margin that scanners need, in modules
   const auto query = tables::parse_query(request.target);
   const std::string text = query && !query->conditions.empty() ? query->conditions.front().value : "";
   if (text.empty() || text.size() > kTextMax || text.find('\0') != std::string::npos)
-    return error_response(
-        {Reason::BAD_REQUEST, "text", "expected 1 to 1,000 bytes of text, as in /v1/code?text=BW-0002601"});
+    return fail(Reason::BAD_REQUEST, "text", "expected 1 to 1,000 bytes of text, as in /v1/code?text=BW-0002601");
   const std::unique_ptr<QRcode, decltype(&QRcode_free)> code(QRcode_encodeString8bit(text.c_str(), 0, QR_ECLEVEL_M),
                                                              QRcode_free);
-  if (!code) return error_response({Reason::UNAVAILABLE, "text", "the node could not generate the QR code"});
+  if (!code) return fail(Reason::UNAVAILABLE, "text", "the node could not generate the QR code");
   const std::string size = std::to_string(code->width + 2 * kQuiet);
   std::string drawing =
       "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + size + " " + size +
@@ -221,16 +208,16 @@ ApiResponse handle_qr_code(const HttpBackend& /*backend*/, const ApiRequest& req
       if ((code->data[row * code->width + column] & 1) != 0)
         drawing += "M" + std::to_string(column + kQuiet) + " " + std::to_string(row + kQuiet) + "h1v1h-1z";
   // Forbid caching: the URL contains the certificate's contents.
-  return {200, "image/svg+xml", "no-store", false, drawing + "\"/></svg>\n"};
+  return ApiResponse{200, "image/svg+xml", "no-store", false, drawing + "\"/></svg>\n"};
 }
 
-ApiResponse handle_schema(const HttpBackend& /*backend*/, const ApiRequest& /*request*/) {
+Result<ApiResponse> handle_schema(const HttpBackend& /*backend*/, const ApiRequest& /*request*/) {
   static const ApiResponse kSchema = json_response(schema_to_json());
   return kSchema;
 }
 
-ApiResponse handle_openapi(const HttpBackend& /*backend*/, const ApiRequest& /*request*/) {
-  return {200, "application/json", kCacheRevalidate, false, openapi_document()};
+Result<ApiResponse> handle_openapi(const HttpBackend& /*backend*/, const ApiRequest& /*request*/) {
+  return ApiResponse{200, "application/json", kCacheRevalidate, false, openapi_document()};
 }
 
 }  // namespace kimberlite::api

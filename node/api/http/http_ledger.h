@@ -26,16 +26,16 @@ inline constexpr std::string_view kDryRunPath = "/v1/dry-run";
 /// A deprecated alias of kDryRunPath. Older clients use it.
 inline constexpr std::string_view kDryRunAliasPath = "/v1/trial";
 
-ApiResponse handle_status(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_status(const HttpBackend& backend, const ApiRequest& request);
 /// `name` is a record's key.
-ApiResponse handle_record(const HttpBackend& backend, const ApiRequest& request, std::string_view name);
-ApiResponse handle_proof(const HttpBackend& backend, const ApiRequest& request, std::string_view name);
+Result<ApiResponse> handle_record(const HttpBackend& backend, const ApiRequest& request, std::string_view name);
+Result<ApiResponse> handle_proof(const HttpBackend& backend, const ApiRequest& request, std::string_view name);
 /// Submits the body of a POST. Otherwise looks up the envelope `id`.
-ApiResponse handle_envelope(const HttpBackend& backend, const ApiRequest& request, std::string_view id);
-ApiResponse handle_envelopes(const HttpBackend& backend, const ApiRequest& request);
-ApiResponse handle_dry_run(const HttpBackend& backend, const ApiRequest& request);
-ApiResponse handle_qr_code(const HttpBackend& backend, const ApiRequest& request);
-ApiResponse handle_schema(const HttpBackend& backend, const ApiRequest& request);
-ApiResponse handle_openapi(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_envelope(const HttpBackend& backend, const ApiRequest& request, std::string_view id);
+Result<ApiResponse> handle_envelopes(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_dry_run(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_qr_code(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_schema(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_openapi(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

@@ -112,21 +112,20 @@ Result<json::object> apply_notes_request(const HttpBackend& backend, office::Sto
 
 }  // namespace
 
-ApiResponse handle_notes(const HttpBackend& backend, const ApiRequest& request) {
-  const auto reader = backend.authorize(request.caller, [](const access::Reader& who) {
+Result<ApiResponse> handle_notes(const HttpBackend& backend, const ApiRequest& request) {
+  TRY_ASSIGN(const auto reader, backend.authorize(request.caller, [](const access::Reader& who) {
     return who.is_local && who.key
                ? Result<void>()
                : fail(Reason::NOT_A_PARTICIPANT, "notes", "notes are private to the participant that runs this node",
                       "Use the key of an office of that participant, or connect to your own node.");
-  });
-  if (!reader) return error_response(reader.error());
+  }));
   json::object response;
   const auto done = backend.use_notes(request.is_post, [&](office::Store& notes) -> Result<void> {
-    TRY_ASSIGN(response, apply_notes_request(backend, notes, request, *reader->key));
+    TRY_ASSIGN(response, apply_notes_request(backend, notes, request, *reader.key));
     return {};
   });
   if (!done) return error_response(office::error_for_user(done.error(), office::StoreKind::kNotes));
-  return {200, "application/json", kCacheNoStore, false, json::serialize(response) + "\n"};
+  return ApiResponse{200, "application/json", kCacheNoStore, false, json::serialize(response) + "\n"};
 }
 
 }  // namespace kimberlite::api

@@ -16,6 +16,6 @@ inline constexpr std::string_view kNotesPath = "/v1/office-notes";
 /// - POST {remove} deletes the note with that id.
 ///
 /// Returns 403 unless the caller's key belongs to an office of this node's participant.
-ApiResponse handle_notes(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_notes(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

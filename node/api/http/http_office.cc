@@ -102,15 +102,15 @@ bool is_office_post_path(std::string_view path) {
   return path.starts_with(kOfficePrefix) && office::accepts_post(path.substr(kOfficePrefix.size()));
 }
 
-ApiResponse handle_office(const HttpBackend& backend, const ApiRequest& request) {
+Result<ApiResponse> handle_office(const HttpBackend& backend, const ApiRequest& request) {
   return office_response(apply_office_request(backend, request));
 }
 
-ApiResponse handle_activity_search(const HttpBackend& backend, const ApiRequest& request) {
+Result<ApiResponse> handle_activity_search(const HttpBackend& backend, const ApiRequest& request) {
   return office_response(apply_activity_search(backend, request));
 }
 
-ApiResponse handle_activity_report(const HttpBackend& backend, const ApiRequest& request) {
+Result<ApiResponse> handle_activity_report(const HttpBackend& backend, const ApiRequest& request) {
   return office_response(apply_activity_report(backend, request));
 }
 

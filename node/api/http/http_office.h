@@ -20,13 +20,13 @@ bool is_office_post_path(std::string_view path);
 
 /// Handles a request under kOfficePrefix. No cache may store the response. Enrolment needs no key, and is rate-limited
 /// by the client's address.
-ApiResponse handle_office(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_office(const HttpBackend& backend, const ApiRequest& request);
 
 inline constexpr std::string_view kActivityPath = "/v1/office/activity";
 /// Like handle_office(), but first brings the activity log up to date.
-ApiResponse handle_activity_search(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_activity_search(const HttpBackend& backend, const ApiRequest& request);
 /// Logs what only a client knows: that its user has signed in, or has saved data as a file.
-ApiResponse handle_activity_report(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_activity_report(const HttpBackend& backend, const ApiRequest& request);
 /// Logs a download, if the reader belongs to the node's participant. Other readers get no private data.
 void log_download(const HttpBackend& backend, const access::Reader& reader, const std::string& what);
 

@@ -57,11 +57,10 @@ std::optional<ApiResponse> check_register_upload(const HttpBackend& backend, con
   return response;
 }
 
-ApiResponse handle_register(const HttpBackend& backend, const ApiRequest& request) {
-  auto response = read_with_companies(backend, request);
-  if (!response) return error_response(response.error());
-  const unsigned status = registers::is_error_response(*response) ? 400 : 200;
-  return {status, "application/json", kCacheNoStore, false, *std::move(response)};
+Result<ApiResponse> handle_register(const HttpBackend& backend, const ApiRequest& request) {
+  TRY_ASSIGN(auto response, read_with_companies(backend, request));
+  const unsigned status = registers::is_error_response(response) ? 400 : 200;
+  return ApiResponse{status, "application/json", kCacheNoStore, false, std::move(response)};
 }
 
 }  // namespace kimberlite::api

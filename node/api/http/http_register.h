@@ -21,6 +21,6 @@ std::optional<ApiResponse> check_register_upload(const HttpBackend& backend, con
 
 /// Parses the uploaded spreadsheet and returns the result as JSON. The status is 400 if the file is unreadable, or 503
 /// if the parser is unavailable. REQUIRES: check_register_upload() returned nullopt.
-ApiResponse handle_register(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_register(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

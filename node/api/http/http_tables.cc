@@ -181,20 +181,19 @@ Result<ApiResponse> feed_of(const HttpBackend& backend, tables::Database& databa
 }
 
 /// Handles /v1/check: the verdict on a certificate, from the current state.
-ApiResponse handle_check(const HttpBackend& backend, const access::Reader& reader, const Query& query) {
-  auto checked = check_certificate(backend, reader, query);
-  if (!checked) return error_response(checked.error());
+Result<ApiResponse> handle_check(const HttpBackend& backend, const access::Reader& reader, const Query& query) {
+  TRY_ASSIGN(auto checked, check_certificate(backend, reader, query));
   const auto snapshot = backend.snapshot();
-  checked->table.height = snapshot->tip().height.value;
-  checked->table.time = format_time(ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms));
-  ApiResponse response = format_result(backend, query, {}, checked->table);
+  checked.table.height = snapshot->tip().height.value;
+  checked.table.time = format_time(ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms));
+  ApiResponse response = format_result(backend, query, {}, checked.table);
   // An officer's response has the traders' messages, even if the log is public.
   if (reader.key) response.cache_control = kCacheNoStore;
   if (query.format != Format::kJson) return response;
   boost::json::value body = boost::json::parse(response.body);
-  facts::add_to_json(checked->concerns, body.get_object());
-  body.get_object()["changes"] = facts::changes_to_json(checked->changes.amended);
-  body.get_object()["later_changes"] = facts::changes_to_json(checked->changes.later);
+  facts::add_to_json(checked.concerns, body.get_object());
+  body.get_object()["changes"] = facts::changes_to_json(checked.changes.amended);
+  body.get_object()["later_changes"] = facts::changes_to_json(checked.changes.later);
   response.body = boost::json::serialize(body);
   return response;
 }
@@ -318,35 +317,32 @@ bool waits_for_height(const ApiRequest& request) {
   return query && query->wait_for != 0;
 }
 
-ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& request) {
+Result<ApiResponse> handle_table_query(const HttpBackend& backend, const ApiRequest& request) {
   static CheckRateLimiter rate_limiter;
-  const auto query = tables::parse_query(std::string_view(request.target).substr(kApiPrefix.size()));
-  if (!query) return error_response(query.error());
-  if (query->format == Format::kAtom && query->table != "today")
-    return error_response({Reason::BAD_REQUEST, "format", "only the table \"today\" is available as an Atom feed",
-                           "Request /v1/today?format=atom, or choose another format."});
-  if (query->format == Format::kAtom && query->sums)
-    return error_response(
-        {Reason::BAD_REQUEST, "sums", "a feed lists duties, not totals", "Remove sums, or choose another format."});
-  const auto check_access = [&](const access::Reader& reader) { return tables::may_query(reader, *query); };
-  const auto reader = backend.authorize(request.caller, check_access);
-  if (!reader) return error_response(reader.error());
-  const bool is_outsider = reader->scope == access::AccessScope::kOpenRecords ||
-                           reader->scope == access::AccessScope::kOwnApplication ||
-                           reader->scope == access::AccessScope::kOwnKeys;
-  if (is_outsider && query->table == tables::kCheck &&
+  TRY_ASSIGN(const auto query, tables::parse_query(std::string_view(request.target).substr(kApiPrefix.size())));
+  if (query.format == Format::kAtom && query.table != "today")
+    return fail(Reason::BAD_REQUEST, "format", "only the table \"today\" is available as an Atom feed",
+                "Request /v1/today?format=atom, or choose another format.");
+  if (query.format == Format::kAtom && query.sums)
+    return fail(Reason::BAD_REQUEST, "sums", "a feed lists duties, not totals",
+                "Remove sums, or choose another format.");
+  const auto check_access = [&](const access::Reader& reader) { return tables::may_query(reader, query); };
+  TRY_ASSIGN(const auto reader, backend.authorize(request.caller, check_access));
+  const bool is_outsider = reader.scope == access::AccessScope::kOpenRecords ||
+                           reader.scope == access::AccessScope::kOwnApplication ||
+                           reader.scope == access::AccessScope::kOwnKeys;
+  if (is_outsider && query.table == tables::kCheck &&
       !rate_limiter.try_acquire(client_address(request.caller.address, request.forwarded_for)))
-    return error_response({Reason::OVERLOADED, "number",
-                           "your address has exceeded the rate limit for certificate checks",
-                           "Wait a few seconds, or sign in with a key."});
-  if (query->table == tables::kCheck && query->format != Format::kXlsx) return handle_check(backend, *reader, *query);
-  const TableWait wait = requested_wait(backend, *query, std::chrono::milliseconds(request.table_wait_ms));
-  auto response = run_table_query(backend, *reader, *query, wait);
+    return fail(Reason::OVERLOADED, "number", "your address has exceeded the rate limit for certificate checks",
+                "Wait a few seconds, or sign in with a key.");
+  if (query.table == tables::kCheck && query.format != Format::kXlsx) return handle_check(backend, reader, query);
+  const TableWait wait = requested_wait(backend, query, std::chrono::milliseconds(request.table_wait_ms));
+  auto response = run_table_query(backend, reader, query, wait);
   if (!response) return error_response(table_error(backend, response.error()));
   // The conditions are not logged, because they can hold a price or a name.
-  if (response->status == 200 && (is_csv(*query) || query->format == Format::kXlsx))
-    log_download(backend, *reader, query->table + (is_csv(*query) ? ".csv" : ".xlsx"));
-  return *std::move(response);
+  if (response->status == 200 && (is_csv(query) || query.format == Format::kXlsx))
+    log_download(backend, reader, query.table + (is_csv(query) ? ".csv" : ".xlsx"));
+  return response;
 }
 
 }  // namespace kimberlite::api

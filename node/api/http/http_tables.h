@@ -22,7 +22,7 @@ inline constexpr std::int64_t kTableDownloadTimeoutMs = 600'000;
 /// Returns true if the request is a query with the parameter `wait_for`.
 bool waits_for_height(const ApiRequest& request);
 
-ApiResponse handle_table_query(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_table_query(const HttpBackend& backend, const ApiRequest& request);
 
 /// What a request waits for, besides the end of a short build.
 struct TableWait {

@@ -63,16 +63,15 @@ Result<guidance::TradeDraft> draft_at_node(const HttpBackend& backend, const std
 
 }  // namespace
 
-ApiResponse handle_trade_draft(const HttpBackend& backend, const ApiRequest& request) {
-  const auto reader = backend.authorize(request.caller, [](const access::Reader& caller) -> Result<void> {
+Result<ApiResponse> handle_trade_draft(const HttpBackend& backend, const ApiRequest& request) {
+  TRY(backend.authorize(request.caller, [](const access::Reader& caller) -> Result<void> {
     if (access::may_open_values(caller)) return {};
     return access::values_denied("period");
-  });
-  if (!reader) return error_response(reader.error());
+  }));
   const auto draft = draft_at_node(backend, request.target);
   if (!draft) return error_response(table_error(backend, draft.error()));
-  return {200, "application/json", kCacheNoStore, false,
-          boost::json::serialize(guidance::trade_draft_to_json(*draft)) + "\n"};
+  return ApiResponse{200, "application/json", kCacheNoStore, false,
+                     boost::json::serialize(guidance::trade_draft_to_json(*draft)) + "\n"};
 }
 
 }  // namespace kimberlite::api

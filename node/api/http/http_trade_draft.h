@@ -11,6 +11,6 @@ namespace kimberlite::api {
 inline constexpr std::string_view kTradeDraftPath = "/v1/trade-draft";
 
 /// Responds with the draft. The reader must be allowed to open all of the node's values.
-ApiResponse handle_trade_draft(const HttpBackend& backend, const ApiRequest& request);
+Result<ApiResponse> handle_trade_draft(const HttpBackend& backend, const ApiRequest& request);
 
 }  // namespace kimberlite::api

@@ -40,39 +40,38 @@ ValueOpener node_opener(const HttpBackend& backend) {
   return [keyring = backend.keyring()](const v1::ConfidentialValue& value) { return keyring->open(value); };
 }
 
-ApiResponse handle_opening(const HttpBackend& backend, const ApiRequest& request, std::string_view number) {
+Result<ApiResponse> handle_opening(const HttpBackend& backend, const ApiRequest& request, std::string_view number) {
   const auto snapshot = backend.snapshot();
   if (!guidance::has_confidential_values(*snapshot))
-    return error_response({Reason::NOT_CONFIDENTIAL, "number",
-                           "the values on this network are plaintext, so there is nothing to decrypt",
-                           "Read the certificate at /v1/record/certificate/NUMBER."});
+    return fail(Reason::NOT_CONFIDENTIAL, "number",
+                "the values on this network are plaintext, so there is nothing to decrypt",
+                "Read the certificate at /v1/record/certificate/NUMBER.");
   std::vector<v1::CertificateRecord> found;
   const auto check_access = [&](const access::Reader& reader) -> Result<void> {
     found = certificates_to_open(backend, *snapshot, reader, number);
     if (found.empty() && !access::may_open_values(reader)) return access::values_denied("number");
     return {};
   };
-  const auto reader = backend.authorize(request.caller, check_access);
-  if (!reader) return error_response(reader.error());
+  TRY_ASSIGN(const auto reader, backend.authorize(request.caller, check_access));
   const auto respond = [&](const v1::CertificateRecord& certificate,
                            const std::vector<v1::CorrectionRecord>& corrections) {
     const json::object opening = guidance::opening_to_json(certificate, node_opener(backend), corrections);
     return ApiResponse{200, "application/json", kCacheNoStore, false, json::serialize(opening) + "\n"};
   };
-  const bool opens_corrections = access::may_open_values(*reader);
+  const bool opens_corrections = access::may_open_values(reader);
   if (opens_corrections && guidance::is_certificate_correction_id(number)) {
     if (const auto correction = ledger::Transaction(*snapshot).find<v1::CorrectionRecord>(number))
       return respond(correction->after().certificate(), {*correction});
-    return error_response({Reason::NOT_FOUND, "number", "the ledger has no correction with this id",
-                           "Give an id such as BW-0002601-C1."});
+    return fail(Reason::NOT_FOUND, "number", "the ledger has no correction with this id",
+                "Give an id such as BW-0002601-C1.");
   }
   if (found.empty())
-    return error_response({Reason::NOT_FOUND, "number", "the ledger has no certificate with this number",
-                           "Give a number such as BW-0002601."});
+    return fail(Reason::NOT_FOUND, "number", "the ledger has no certificate with this number",
+                "Give a number such as BW-0002601.");
   if (found.size() > 1) {
     std::vector<std::string> ids;
     for (const v1::CertificateRecord& certificate : found) ids.push_back(certificate.number());
-    return error_response({Reason::BAD_REQUEST, "number", facts::ambiguous_number_message(number, ids)});
+    return fail(Reason::BAD_REQUEST, "number", facts::ambiguous_number_message(number, ids));
   }
   if (!opens_corrections) return respond(found.front(), {});
   return respond(found.front(), guidance::corrections_to_open(*snapshot, found.front()));

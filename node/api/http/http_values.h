@@ -22,7 +22,7 @@ ValueOpener node_opener(const HttpBackend& backend);
 ///
 /// A reader that fails the gate gets the same 403 whether or not the certificate exists. The node's own government
 /// gets 404 for an unknown certificate, and 400 for a printed number that fits several.
-ApiResponse handle_opening(const HttpBackend& backend, const ApiRequest& request, std::string_view number);
+Result<ApiResponse> handle_opening(const HttpBackend& backend, const ApiRequest& request, std::string_view number);
 
 /// Adds "confidential_values" and "value_access" to the JSON of /v1/status, if the network has confidential values.
 /// "value_access" is "all" for the node's own government, "own" for its traders, and otherwise "none".
