@@ -93,15 +93,30 @@ foreach(language IN LISTS languages)
   list(APPEND console "${CMAKE_CURRENT_SOURCE_DIR}/console/${language}")
   string(APPEND console_files ",/${language}=${language}")
 endforeach()
+# Only the type check reads tables.ts, so a new column does not rebuild the pages.
+set(console_modules enums.ts phases.ts rules.ts shapes.ts)
+list(TRANSFORM console_modules PREPEND "${console_folder}/generated/")
+file(GLOB console_schemas CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/proto/kimberlite/v1/*.proto" tables/policy_*.cc)
+add_custom_command(
+  OUTPUT ${console_modules} "${console_folder}/generated/tables.ts"
+  COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/console/generate" "${console_folder}/generated"
+  DEPENDS console/generate ${console_schemas} ../proto/genesis/parameter_defaults.h ../proto/rules_features.h
+          api/http/company_names.cc api/openapi/openapi.cc api/openapi/schemas/ledger.json api/openapi/table_schemas.cc
+          facts/phase.h tables/audiences.h tables/custody/holdings_table.cc tables/origins/origin_filters.cc
+          tables/query.h
+  COMMENT "Generating the console's types and constants"
+  VERBATIM)
 add_custom_command(
   OUTPUT "${console_folder}/console.cc"
   COMMAND "${ESBUILD}" --bundle --minify --target=es2021 --log-level=warning "--outdir=${console_folder}"
+          "--alias:generated=${console_folder}/generated"
           "--entry-names=[name]" console.ts public.ts preload.ts offline.ts verifier.ts
           worker=offline_worker.ts keeper=key_worker.ts styles/base.css styles/console.css styles/verifier.css
   COMMAND "${CMAKE_COMMAND}" "-DOUT=${console_folder}/console.cc"
           "-DFILES=${console_files}" "-DPAGES=${pages}" -P embed.cmake
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/console"
-  DEPENDS ${console} console/tsconfig.json "${QRCODE_GENERATOR}" "${CMAKE_SOURCE_DIR}/proto/text/countries.json"
+  DEPENDS ${console} ${console_modules} console/tsconfig.json "${QRCODE_GENERATOR}"
+          "${CMAKE_SOURCE_DIR}/proto/text/countries.json"
   COMMENT "Building the pages"
   VERBATIM)
 

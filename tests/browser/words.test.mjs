@@ -6,7 +6,7 @@ import {execFileSync} from 'node:child_process';
 import {readdirSync, readFileSync} from 'node:fs';
 import {test} from 'node:test';
 
-import {importConsole} from './support/console_modules.mjs';
+import {generatedAlias, importConsole} from './support/console_modules.mjs';
 import {startNetwork} from './support/network.mjs';
 
 const {nodes} = await startNetwork({validators: ['BW']});
@@ -178,7 +178,7 @@ test('the public bundle includes every text that it uses', () => {
   // The bundle has no types and no unused functions, and --minify-syntax turns row['year'] into row.year. Any remaining
   // string may be a text's key.
   const bundle = execFileSync(
-      'esbuild', ['--bundle', '--minify-syntax', '--external:*/en/public', 'node/console/public.ts'],
+      'esbuild', ['--bundle', generatedAlias, '--minify-syntax', '--external:*/en/public', 'node/console/public.ts'],
       {encoding: 'utf8'});
   const asked = new Set(bundle.match(/"\w+"/g).map((text) => text.slice(1, -1)));
   assert.ok(asked.has('check_title'));

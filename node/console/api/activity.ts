@@ -1,5 +1,5 @@
 // Client for the office's activity log, /v1/office/activity. Every function throws Refusal.
-import {Ledger, Refusal} from './ledger';
+import {Ledger, unlessRefused} from './ledger';
 
 export type ActivityValues = Record<string, string|number|boolean>;
 
@@ -46,9 +46,7 @@ async function report(body: object): Promise<void> {
   const ledger = currentLedger;
   if (!ledger?.key || ledger.key.party !== ledger.status.participant) return;
   if (!['body', 'root', 'trader', 'administrator'].includes(ledger.key.kind)) return;
-  await ledger.request('/v1/office/activity', JSON.stringify(body)).catch((error: unknown) => {
-    if (!(error instanceof Refusal) || error.isFailure) throw error;
-  });
+  await unlessRefused(ledger.request('/v1/office/activity', JSON.stringify(body)), undefined);
 }
 
 /// Call it when the user has opened a key. The next page reports the sign-in, because only it has that key.

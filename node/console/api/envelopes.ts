@@ -1,12 +1,11 @@
 // Dry-runs, signs and submits envelopes. These functions are not part of Ledger, so that the public page's bundle can
 // omit them.
 import {signEnvelope} from '../keys/keys';
-import {encodeEnvelope, Fields} from '../proof/wire';
+import {dayMs, encodeEnvelope, Fields} from '../proof/wire';
 import {translate} from '../words/words';
 
 import {isUnavailable, Ledger, Refusal, refusalFrom, RefusalJson, statusOf} from './ledger';
 
-const dayMs = 86_400_000;
 /// Sending stops after this long without a new final envelope.
 const stallMsMax = 60_000;
 /// Minimum time between two attempts. A node waits a few seconds for a pending envelope, but a busy one responds at

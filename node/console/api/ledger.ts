@@ -1,4 +1,6 @@
 // Client for the /v1/ API of the node that serves the console (see deploy/manual/reference/http.md).
+import {EventSince} from 'generated/rules';
+
 import {createAccessToken, Key} from '../keys/keys';
 import {Fields, Json, Schema} from '../proof/wire';
 import {Explanation} from '../ui/explanation';
@@ -31,13 +33,20 @@ export class Refusal extends Error {
 }
 
 /// Returns `fallback` if the node refuses the request, for example because the reader may not see its subject. Still
-/// throws if the request fails, so that a failure never passes for an empty result.
-export function unlessRefused<T, Fallback>(request: Promise<T>, fallback: Fallback): Promise<T|Fallback> {
+/// throws if the request fails, so that a failure never passes for an empty result. With a `reason`, it
+/// throws for every other reason too.
+export function unlessRefused<T, Fallback>(
+    request: Promise<T>, fallback: Fallback, reason?: string): Promise<T|Fallback> {
   return request.catch((error: unknown) => {
-    if (error instanceof Refusal && !error.isFailure) return fallback;
+    if (error instanceof Refusal && (reason ? error.reason === reason : !error.isFailure)) return fallback;
     throw error;
   });
 }
+
+/// Returns the result of a request, or undefined if the reader may not see it.
+export const unlessForbidden = <T>(request: Promise<T>) => unlessRefused(request, undefined, 'NOT_A_PARTICIPANT');
+/// Returns the result of a request, or undefined if its subject does not exist.
+export const unlessNotFound = <T>(request: Promise<T>) => unlessRefused(request, undefined, 'NOT_FOUND');
 
 /// A refusal in the node's JSON format.
 export interface RefusalJson {
@@ -105,7 +114,7 @@ export class Ledger {
   /// The participant whose node the current access token was created for.
   private tokenNode = '';
   /// The lowest block height among the table responses since the status was last read.
-  private heightMin = Infinity;
+  heightMin = Infinity;
 
   constructor(public status: Status) {}
 
@@ -116,7 +125,7 @@ export class Ledger {
 
   /// True if the network's rules version has documents. The public page cannot afford to load the schema for this.
   get hasDocuments(): boolean {
-    return this.supports({since: 4});
+    return this.supports({since: EventSince.documentAdd});
   }
 
   /// Returns true if `time`, a timestamp from a table or a record, is set and not later than the ledger's time. For
@@ -204,21 +213,12 @@ export class Ledger {
   /// Returns an envelope's outcome, which is "final" if the ledger accepted it, and "unknown" if the node has no trace
   /// of it. A decided outcome has the other fields of `Outcome` too.
   async envelopeOutcome(id: string): Promise<{outcome: string}> {
-    try {
-      return await this.request(`/v1/envelope/${id}`) as {outcome: string};
-    } catch (error) {
-      if (error instanceof Refusal && error.reason === 'NOT_FOUND') return {outcome: 'unknown'};
-      throw error;
-    }
+    return await unlessRefused(this.request(`/v1/envelope/${id}`), {outcome: 'unknown'}, 'NOT_FOUND') as
+        {outcome: string};
   }
 
   async record(key: string): Promise<Fields|undefined> {
-    try {
-      return (await this.request(`/v1/record/${key}`) as {record: Fields}).record;
-    } catch (error) {
-      if (error instanceof Refusal && error.reason === 'NOT_FOUND') return undefined;
-      throw error;
-    }
+    return (await unlessRefused(this.request(`/v1/record/${key}`), {}, 'NOT_FOUND') as {record?: Fields}).record;
   }
 
   schema(): Promise<Schema> {
@@ -238,15 +238,13 @@ export class Ledger {
     this.status = await statusOf();
     this.heightMin = Infinity;
   }
-
-  /// True if a table response since the last status refresh lacked some final blocks. This happens because the node
-  /// updates its tables asynchronously.
-  get wasBehind(): boolean {
-    return this.heightMin < this.status.final_height;
-  }
 }
 
 // The next functions are not methods, so that the public page's bundle can leave them out.
+
+/// Returns true if a table response since the last status refresh lacked some final blocks. This happens because the
+/// node updates its tables asynchronously.
+export const wasBehind = ({heightMin, status}: Ledger) => heightMin < status.final_height;
 
 /// Sets the key that authenticates requests and signs events.
 export function setKey(ledger: Ledger, key: Key|undefined): void {

@@ -1,6 +1,6 @@
 // Follows the ledger's log as server-sent events, so that pages can update live. After a disconnect the stream resumes
 // from the last entry received, so no change is missed.
-import {isUnavailable, Ledger, openStream, Refusal} from './ledger';
+import {isUnavailable, Ledger, openStream, Refusal, wasBehind} from './ledger';
 import {catchUp} from './table_lag';
 
 /// Bounds of the exponential backoff between attempts to reach the node.
@@ -159,7 +159,7 @@ export async function followLog(
     timer = setTimeout(() => void draw(), Math.min(debounceMs, drawByMs - performance.now()));
   };
   const stream = new LogStream(ledger, (data) => data.includes(about) && scheduleRedraw());
-  if (ledger.wasBehind) scheduleRedraw();
+  if (wasBehind(ledger)) scheduleRedraw();
   for (let connections = 0; !signal.aborted; pauseMs = longerPause(pauseMs)) {
     const before = connections;
     const onConnected = () => {

@@ -1,6 +1,7 @@
 // Sorts the entries of a batch into those that are signed and those that are left out. The node judges the
 // certificates. This module adds only the checks of what the officer typed.
-import {parameterDefaults} from '../api/parameter_defaults';
+import {ParameterDefault, Since} from 'generated/rules';
+
 import {Assessment, concernText, concernTitle, Names, withCompanies} from '../concerns/concern';
 import {loadConcerns} from '../concerns/load';
 import {Fields} from '../proof/wire';
@@ -135,10 +136,10 @@ export async function checkEntries(batch: Batch, entries: Entry[], {cause, ...sh
   ]);
   const refused = first.filter(([, row]) => needsReason(row)).map(([entry]) => entry);
   const rows = new Map([...first, ...cause ? await dryRun(refused, {...shared, cause}) : []]);
-  const tolerance = Number(parameters?.['tolerance_basis_points'] ?? parameterDefaults.tolerance_basis_points);
+  const tolerance = Number(parameters?.['tolerance_basis_points'] ?? ParameterDefault.toleranceBasisPoints);
   // From rules version 5, a weight can always differ by 0.01 carat.
   const toleranceOf = (entry: Entry) =>
-      Math.max(tolerance, ledger.supports({since: 5}) ? 10_000 / declaredOf(entry) : 0);
+      Math.max(tolerance, ledger.supports({since: Since.minimumTolerance}) ? 10_000 / declaredOf(entry) : 0);
   const checked = entries.map((entry): Checked => {
     const row = rows.get(entry);
     const omission = row ? refusalOf(entry, row, toleranceOf(entry), names) : omissionOf(entry, batch);

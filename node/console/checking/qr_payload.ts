@@ -3,12 +3,14 @@
 //
 // The fragment is NUMBER, NUMBER.REVISION, NUMBER.ENVELOPE or NUMBER.ENVELOPE.SEED. The envelope and the seed are in
 // base64url without padding, and the seed opens the envelope's confidential value.
+import * as v1 from 'generated/shapes';
+
 import {fetchBytes, Ledger, Row, unlessRefused} from '../api/ledger';
 import {printedNumberOf} from '../formats/codes';
 import {envelopeTag} from '../keys/keys';
 import {decodeEvent} from '../proof/decode';
 import {verifySignature} from '../proof/ed25519';
-import {envelopeIdOf, envelopeShape, signedShape} from '../proof/envelope';
+import {envelopeIdOf, envelopeIn} from '../proof/envelope';
 import {read} from '../proof/reader';
 import {join} from '../proof/sha2';
 import {EventKind, Fields, Schema, toHex} from '../proof/wire';
@@ -44,9 +46,8 @@ export async function ownEnvelope(
   if (!issue) return undefined;
   const leaf = await unlessRefused(entry(ledger, Number(issue['log_index'])), undefined);
   if (!leaf) return undefined;
-  const signed = read(leaf, {1: ['accepted', 'bytes']})['accepted'] as Uint8Array;
-  const {events} = read(read(signed, signedShape)['payload'], envelopeShape);
-  return events.length === 1 ? signed : undefined;
+  const signed = read(leaf, v1.LogEntry)['accepted'] as Uint8Array;
+  return envelopeIn(signed)['events'].length === 1 ? signed : undefined;
 }
 
 /// The parts of a scanned QR code. The envelope and the seed are in base64url, and are empty if the code lacks them.
@@ -84,8 +85,8 @@ const signatureBytes = 64;
 /// Decodes the base64url envelope from a QR code. Throws unless it is signed by the key that it contains.
 export function decodeQrPayload(schema: Schema, encodedEnvelope: string): QrPayload {
   const signed = fromBase64Url(encodedEnvelope);
-  const {payload, key, signature} = read(signed, signedShape);
-  const envelope = read(payload, envelopeShape);
+  const {payload, publicKey: key, signature} = read(signed, v1.SignedEnvelope);
+  const envelope = read(payload, v1.Envelope);
   if (signature.length !== signatureBytes) throw new Error('it ends early');
   if (!verifySignature(key, join(new TextEncoder().encode(`${envelopeTag}\n`), payload), signature))
     throw new BadSignature();

@@ -1,5 +1,5 @@
 // Requests the blocks, epochs, evidence and events that the explorer shows. Every request reads through an index.
-import {Ledger, Refusal, Row} from '../api/ledger';
+import {Ledger, Row, unlessRefused} from '../api/ledger';
 
 export interface Block {
   height: number;
@@ -55,18 +55,12 @@ export function isAbsent(result: unknown): result is Absence {
 
 /// Returns the result of `request`, or "forbidden" if the reader may not see it. Throws all other errors.
 function orForbidden<T>(request: Promise<T>): Promise<T|'forbidden'> {
-  return request.catch((error: unknown) => {
-    if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') return 'forbidden';
-    throw error;
-  });
+  return unlessRefused(request, 'forbidden', 'NOT_A_PARTICIPANT');
 }
 
 /// Returns the result of `request`, or the reason for its absence. Throws all other errors.
 export function orAbsence<T>(request: Promise<T>): Promise<T|Absence> {
-  return orForbidden(request).catch((error: unknown) => {
-    if (error instanceof Refusal && error.reason === 'NOT_FOUND') return 'missing';
-    throw error;
-  });
+  return unlessRefused(orForbidden(request), 'missing', 'NOT_FOUND');
 }
 
 function get<T>(ledger: Ledger, path: string): Promise<T> {

@@ -1,4 +1,6 @@
 // Generates an event's form from the schema. The labels and hints come from words/en/fields.ts.
+import {Since} from 'generated/rules';
+
 import {SavedInput, Subject} from '../account/saved_input';
 import {isAccepted, isConfidential} from '../api/confidentiality';
 import {isDrastic} from '../api/irreversible';
@@ -87,7 +89,7 @@ function formFields(ledger: Ledger, schema: Schema, kind: EventKind): Field[] {
   const needsProof = schema.messages['NodeRegister']?.some((field) => isKeyProof(field) && ledger.supports(field)) &&
       fields.some(({form, optional}) => form === 'public_key' && !optional);
   // The same holds for the id of a supplement.
-  const needsId = kind.name === 'receipt.supplement' && ledger.supports({since: 3});
+  const needsId = kind.name === 'receipt.supplement' && ledger.supports({since: Since.supplementNeedsId});
   const isNeeded = (field: Field) => (needsProof && isKeyProof(field)) || (needsId && field.json === 'id');
   return fields.map((field) => isNeeded(field) ? {...field, optional: false} : field);
 }

@@ -1,4 +1,6 @@
 // The labelled control for a single value of a generated form, and the parsing of what the user typed into it.
+import {Since} from 'generated/rules';
+
 import {isConfidential} from '../api/confidentiality';
 import {isUnconnected} from '../api/unconnected';
 import {certificateNumber} from '../formats/codes';
@@ -29,8 +31,8 @@ const forbiddenChoices: Partial<Record<string, string[]>> = {
 
 /// The rules version from which key.register accepts each later kind of key.
 const laterKeyKinds: Partial<Record<string, number>> = {
-  delegate: 3,
-  administrator: 5
+  delegate: Since.delegateKeys,
+  administrator: Since.administrators
 };
 
 /// Returns true if the ledger would refuse the event without this field.

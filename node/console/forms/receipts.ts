@@ -1,4 +1,6 @@
 // The parts of generated forms that concern the goods as they arrived.
+import {FieldSince} from 'generated/rules';
+
 import {isConfidential} from '../api/confidentiality';
 import {Ledger} from '../api/ledger';
 import {Fields, hundredths, Json} from '../proof/wire';
@@ -15,7 +17,8 @@ const confirmingEvents = ['receipt.confirm', 'receipt.record'];
 const comparingEvents = [...confirmingEvents, 'receipt.hold', 'receipt.refuse', 'receipt.supplement'];
 
 /// Returns true if a hold can state what the office measured, and a trader can leave the seals unreported.
-export const hasDetailedFindings = (ledger: Ledger) => ledger.supports({since: 5});
+export const hasDetailedFindings = (ledger: Ledger) =>
+    ledger.supports({since: FieldSince.receiptAcknowledgeSealsUnreported});
 
 /// Makes the user enter the measured weight, the number of parcels and an answer about seals. A prefilled value would
 /// be signed unread, and the node would fill an empty figure with the declared one. A draft keeps what was measured.

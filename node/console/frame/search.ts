@@ -1,6 +1,6 @@
 // The search box in the header, the lookup of heights and ids that it shares with the explorer, and links to the
 // certificate list.
-import {Ledger, Query, Refusal, Row} from '../api/ledger';
+import {Ledger, Query, Row, unlessForbidden, unlessNotFound} from '../api/ledger';
 import {idsOf} from '../checking/border_check';
 import {certificateId, plainSigns, printedNumberOf} from '../formats/codes';
 import {h} from '../ui/dom';
@@ -73,10 +73,7 @@ export async function certificatesWith(ledger: Ledger, number: string|undefined)
 
 /// Returns the result of `request`, or undefined if there is no such thing that the reader may see.
 function ifVisible<T>(request: Promise<T>): Promise<T|undefined> {
-  return request.catch((error: unknown) => {
-    if (error instanceof Refusal && ['NOT_FOUND', 'NOT_A_PARTICIPANT'].includes(error.reason)) return undefined;
-    throw error;
-  });
+  return unlessNotFound(unlessForbidden(request));
 }
 
 /// Returns the matches whose request has a result.

@@ -1,7 +1,6 @@
 // The part of the front page below the certificate check: totals, the network's health, measures, links and the
 // operator's contact.
-import {SmallTable} from '../api/bounded_queries';
-import {Ledger, Query, Refusal, Row, Status} from '../api/ledger';
+import {Ledger, Row, Status, unlessForbidden} from '../api/ledger';
 import {healthOf, validatorsOf} from '../api/network_health';
 import {namesByCode} from '../api/participant_names';
 import {isUnconnected} from '../api/unconnected';
@@ -19,14 +18,6 @@ const measuresMax = 5;
 /// The kinds of measure under which some trade continues.
 const partialMeasures = ['monitored_export', 'partial_export'];
 
-/// Returns a table's rows, or the refusal if the visitor may not read the table.
-async function rowsOrRefusal(ledger: Ledger, table: SmallTable, query: Query = {}): Promise<Row[]|Refusal> {
-  return ledger.query(table, query).catch((error: unknown) => {
-    if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') return error;
-    throw error;
-  });
-}
-
 function figure(label: TextKey, value: Child, note?: Child): HTMLElement {
   return h('div', {}, h('dt', {}, translate(label)), h('dd', {}, value, note ? h('small', {}, note) : null));
 }
@@ -40,14 +31,13 @@ function participantsFigure(ledger: Ledger, participants: Row[]): HTMLElement {
 }
 
 /// Renders the totals of the latest year. A visitor who may not read them gets an explanation, and never a zero.
-function totals(rows: Row[]|Refusal, participants: HTMLElement): Child {
-  const row = rows instanceof Refusal ? undefined : rows[0];
+function totals(rows: Row[]|undefined, participants: HTMLElement): Child {
+  const row = rows?.[0];
   if (!row) {
-    const isRestricted = rows instanceof Refusal;
     const published = link('/figures?list=published', translate('front_published'));
     return h(
         'section', {id: 'totals', class: 'card cols'}, h('dl', {class: 'stats'}, participants),
-        h('p', {class: 'pad'}, isRestricted ? [translate('front_totals_restricted'), ' '] : null, published));
+        h('p', {class: 'pad'}, rows ? null : [translate('front_totals_restricted'), ' '], published));
   }
   const year = String(row['year']);
   const linked = (value: Row[string]) => link(`/figures?list=ledger&year=${year}`, count(value));
@@ -136,8 +126,9 @@ function operatorCard(status: Status, offices: Row[], nameOf: NameOf): HTMLEleme
 export async function overview(ledger: Ledger): Promise<Child> {
   const {status} = ledger;
   const [participants, measures, latest, offices] = await Promise.all([
-    ledger.query('participants'), ledger.query('measures', {order: '-from'}), rowsOrRefusal(ledger, 'latest_totals'),
-    status.operator_contact ? [] : rowsOrRefusal(ledger, 'contacts_offices', {participant: status.participant})
+    ledger.query('participants'), ledger.query('measures', {order: '-from'}),
+    unlessForbidden(ledger.query('latest_totals')),
+    status.operator_contact ? [] : unlessForbidden(ledger.query('contacts_offices', {participant: status.participant}))
   ]);
   const known = namesByCode(participants);
   const nameOf: NameOf = (code) => known.get(String(code)) ?? regionName(String(code));
@@ -145,6 +136,6 @@ export async function overview(ledger: Ledger): Promise<Child> {
   return [
     totals(latest, participantsFigure(ledger, participants)),
     h('div', {class: 'cols'}, networkCard(status, nameOf), measuresCard(inForce, nameOf)), nextSteps(ledger),
-    operatorCard(status, offices instanceof Refusal ? [] : offices, nameOf)
+    operatorCard(status, offices ?? [], nameOf)
   ];
 }

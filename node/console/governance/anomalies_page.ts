@@ -1,4 +1,6 @@
 // The page Indicators: the anomalies of the selected participant and year.
+import {Since} from 'generated/rules';
+
 import {isConfidential} from '../api/confidentiality';
 import {tablePage} from '../api/ledger';
 import {showAnomalies} from '../charts/anomalies';
@@ -27,7 +29,8 @@ export async function showAnomaliesPage(context: Context, page: HTMLElement): Pr
   };
   const tables = [
     tableLink, link(tablePage('indicators'), capitalized(translateName('indicators'))),
-    ledger.supports({since: 5}) ? link('/reports?list=corrections', translate('list_corrections')) : null
+    ledger.supports({since: Since.corrections}) ? link('/reports?list=corrections', translate('list_corrections')) :
+                                                  null
   ];
   // An anomaly, such as a late correction, can arise before the year has any trade.
   const years = [ledger.status.ledger_time.slice(0, 4), ...await tradeYears(context)];

@@ -41,14 +41,6 @@ export function isForbidden(error: unknown): error is Refusal {
   return error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT';
 }
 
-/// Returns the result of a request, or undefined if the reader may not see it.
-export function unlessForbidden<T>(request: Promise<T>): Promise<T|undefined> {
-  return request.catch((error: unknown) => {
-    if (isForbidden(error)) return undefined;
-    throw error;
-  });
-}
-
 /// Returns the explanation for data that the reader may not see.
 export function deniedText({ledger}: Context): string {
   return translate(ledger.key ? 'members_other' : 'members_only');

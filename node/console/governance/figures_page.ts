@@ -1,11 +1,11 @@
 // The page Statistics. Anybody sees the published figures, and readers of certificates also see the ledger's trade.
-import {Query} from '../api/ledger';
+import {Query, unlessForbidden} from '../api/ledger';
 import {Child, h, replace} from '../ui/dom';
 import {card, emptyState, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
-import {Context, deniedText, seesOnlyOwnTrade, unlessForbidden} from './context';
+import {Context, deniedText, seesOnlyOwnTrade} from './context';
 import {ListTab, relatedPages, tabBar, tabOf} from './lists';
 import {PublishedCharts} from './published_charts';
 import {currentSelection, selectionForm, tradeYears} from './selection';

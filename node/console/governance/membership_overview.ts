@@ -1,12 +1,12 @@
 // The scheme's membership at a glance: the participants, the countries that they represent, and the Chair.
-import {Row} from '../api/ledger';
+import {Row, unlessForbidden} from '../api/ledger';
 import {isUnconnected} from '../api/unconnected';
 import {Child, h, link} from '../ui/dom';
 import {card, facts} from '../ui/layout';
 import {count, language, regionName, translate} from '../words/words';
 
 import {headlineFigures, labelOf, partyLink} from './cells';
-import {Context, unlessForbidden} from './context';
+import {Context} from './context';
 import {countriesOf} from './participant_lists';
 
 /// Returns the rows of the table `territories_holders` that apply now, apart from the participants' own codes.

@@ -1,6 +1,6 @@
 // The page of a participant or an observer: its membership, measures and yearly figures, and its keys and settings.
 import {isConfidential} from '../api/confidentiality';
-import {Row, tablePage} from '../api/ledger';
+import {Row, tablePage, unlessForbidden} from '../api/ledger';
 import {hasPartialTotals, isUnconnected} from '../api/unconnected';
 import {notReported} from '../charts/chart';
 import {subjectPage} from '../frame/search';
@@ -12,7 +12,7 @@ import {Column, dataTable} from '../ui/table';
 import {capitalized, carats, day, translate, translateCount, translateName} from '../words/words';
 
 import {labelOf, partyLink} from './cells';
-import {Context, seesOnlyOwnTrade, unlessForbidden} from './context';
+import {Context, seesOnlyOwnTrade} from './context';
 import {liftedMeasures, measuresInForce} from './decision_lists';
 import {eventButtons} from './event_forms';
 import {certificatesBehind, Direction, reportsBehind} from './figure_records';

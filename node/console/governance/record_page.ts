@@ -1,7 +1,7 @@
 // The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
 // proof, and offers the events that act on it.
 import {awaitedApproval, endedWithRootKey} from '../api/key_status';
-import {Ledger, Row, unlessRefused} from '../api/ledger';
+import {Ledger, Row, unlessForbidden, unlessRefused} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {localizedNames} from '../api/participant_names';
 import {personName} from '../api/person_names';
@@ -29,7 +29,7 @@ import {dataTable} from '../ui/table';
 import {actionLabel, capitalized, day, moment, optionalText, TextKey, translate} from '../words/words';
 
 import {labelOf, statusTag, subjectText} from './cells';
-import {Context, isForbidden, unlessForbidden} from './context';
+import {Context, isForbidden} from './context';
 import {recordKindName} from './decision_lists';
 import {eventButtons} from './event_forms';
 import {keyKindName} from './participant_lists';

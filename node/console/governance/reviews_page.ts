@@ -1,5 +1,5 @@
 // The page Reviews: which participants have been visited, and how the recommendations are progressing.
-import {Query, Row, tablePage} from '../api/ledger';
+import {Query, Row, tablePage, unlessForbidden} from '../api/ledger';
 import {bars} from '../charts/chart';
 import {Child, h, replace} from '../ui/dom';
 import {card, pageHead} from '../ui/layout';
@@ -7,7 +7,7 @@ import {alertBox} from '../ui/status';
 import {capitalized, count, translate, translateName} from '../words/words';
 
 import {headlineFigures, labelOf} from './cells';
-import {Context, unlessForbidden} from './context';
+import {Context} from './context';
 import {List, listCards, relatedPages} from './lists';
 import {publicRecommendations, publicReviews, recommendations, recommendationStates, reviews, visits, visitState} from './review_lists';
 import {currentSelection, selectionForm} from './selection';

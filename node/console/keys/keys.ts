@@ -1,4 +1,6 @@
 // The user's signing key, and functions that sign envelopes and access tokens. key_session.ts holds the secret key.
+import {ReadPassField} from 'generated/enums';
+
 import {encodeSigned, fromHex, Writer} from '../proof/wire';
 
 /// The owner and role of a key, as recorded on the ledger.
@@ -21,7 +23,7 @@ export interface Key extends Holder {
 
 const accessTokenTag = 'kimberlite/v1/read-pass';
 export const envelopeTag = 'kimberlite/v1/envelope-signature';
-const accessTokenLifetimeMs = 10 * 60_000;
+const accessTokenLifetimeMs = 600_000;
 
 async function sign(key: Key, tag: string, payload: Uint8Array): Promise<Uint8Array> {
   const message = new Uint8Array([...new TextEncoder().encode(`${tag}\n`), ...payload]);
@@ -34,7 +36,8 @@ export function signEnvelope(key: Key, payload: Uint8Array): Promise<Uint8Array>
 
 /// Returns a signed access token for one node, in base64 (kimberlite/v1/access.proto). `nowMs` is the node's time.
 export async function createAccessToken(key: Key, chainId: string, node: string, nowMs: number): Promise<string> {
-  const token = new Writer().value(1, fromHex(chainId)).value(2, key.party).value(3, node);
-  const bytes = await sign(key, accessTokenTag, token.number(4, BigInt(nowMs + accessTokenLifetimeMs)).done());
+  const token = new Writer().value(ReadPassField.chainId, fromHex(chainId)).value(ReadPassField.party, key.party);
+  token.value(ReadPassField.node, node).number(ReadPassField.untilMs, BigInt(nowMs + accessTokenLifetimeMs));
+  const bytes = await sign(key, accessTokenTag, token.done());
   return btoa(String.fromCharCode(...bytes));
 }

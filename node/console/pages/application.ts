@@ -1,6 +1,6 @@
 // The page of one application. The trader follows, revises or withdraws it, and an officer decides on it.
 import {AttachmentLimits, attachmentLimits} from '../api/attachments';
-import {Ledger, Refusal, Row} from '../api/ledger';
+import {Ledger, Row, unlessNotFound} from '../api/ledger';
 import {Application, applications} from '../api/office';
 import {isClear} from '../concerns/concern';
 import {concernPanel} from '../concerns/panel';
@@ -23,13 +23,7 @@ import {moment, TextKey, translate} from '../words/words';
 const isOpen = ({state}: Application) => state === 'submitted' || state === 'changes_needed';
 
 async function findApplication(ledger: Ledger, id: string): Promise<Application|undefined> {
-  if (!/^\d+$/.test(id)) return undefined;
-  try {
-    return (await applications(ledger, {id}))[0];
-  } catch (error) {
-    if (error instanceof Refusal && error.reason === 'NOT_FOUND') return undefined;
-    throw error;
-  }
+  return /^\d+$/.test(id) ? (await unlessNotFound(applications(ledger, {id})))?.[0] : undefined;
 }
 
 /// Renders the office's decision with its reason, or what the trader is waiting for.

@@ -1,7 +1,7 @@
 // Corrections. /correct?record=KEY offers those of a record, and `&kind=` opens the form of one.
 // /correct?id=ID shows a correction that was proposed.
 import {choiceOf} from '../api/corrections';
-import {Ledger, Refusal} from '../api/ledger';
+import {Ledger, unlessNotFound} from '../api/ledger';
 import {showChoices} from '../corrections/choices';
 import {showCorrectionForm} from '../corrections/correction_form';
 import {showCorrection} from '../corrections/correction_page';
@@ -15,18 +15,13 @@ import {redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
-function unlessAbsent(error: unknown): undefined {
-  if (error instanceof Refusal && error.reason === 'NOT_FOUND') return undefined;
-  throw error;
-}
-
 export async function showCorrect(ledger: Ledger, page: HTMLElement): Promise<void> {
   const {id, record, kind} = Object.fromEntries(new URLSearchParams(location.search));
   if (!ledger.key && (!id || ledger.status.log_readers === 'members')) return showSignInForm(ledger, page, redraw);
-  const proposed = id ? await actionsOn(ledger, `correction/${id}`).catch(unlessAbsent) : undefined;
+  const proposed = id ? await unlessNotFound(actionsOn(ledger, `correction/${id}`)) : undefined;
   if (proposed?.correction)
     return showCorrection(ledger, page, await correctionWithPrices(ledger, proposed.correction), proposed.actions);
-  const subject = record ? await loadSubject(ledger, record).catch(unlessAbsent) : undefined;
+  const subject = record ? await unlessNotFound(loadSubject(ledger, record)) : undefined;
   if (!subject) {
     const absence = emptyState(translate('correct_not_found'), link('/certificates', translate('nav_certificates')));
     return replace(page, pageHead(translate('correct_title')), h('div', {class: 'card'}, absence));

@@ -1,7 +1,9 @@
-// Decodes the proven state records in which concerns.ts and restrictions.ts look for concerns. The field numbers are
-// those of the schema, which never change.
-import {Message, readRecordValue, Shape} from './reader';
-import {certificateFields, correctionFields, integer, licenceFields, lotFields, noteFields, states, stepKinds} from './record_shapes';
+// Decodes the proven state records in which concerns.ts and restrictions.ts look for concerns.
+import {certificateStateNames, stepKindNames} from 'generated/enums';
+import * as v1 from 'generated/shapes';
+
+import {Message, readRecordValue, select} from './reader';
+import {certificateFields, correctionShape, licenceFields} from './record_shapes';
 
 /// A concern as the node reports it (node/facts/concerns/concern.h), without its English texts.
 export interface ProvenConcern {
@@ -39,125 +41,38 @@ const workOfEmptyFile = 256 * workPerRecord;
 /// The assessment compares the entries of some lists with each other. This many comparisons count as one unit of work.
 const comparisonsPerUnit = 512;
 
-const acknowledgement: Shape = {
-  2: ['centicarats', integer],
-  4: ['parcels', integer],
-  5: ['sealsIntact', integer],
-  6: ['atMs', integer],
-  7: ['sealsUnreported', integer],
-};
-const historyLine: Shape = {
-  1: ['event', 'text'],
-  2: ['by', 'text'],
-  3: ['holder', 'text'],
-  4: ['atMs', integer],
-  5: ['cause', 'text'],
-  7: ['onBehalfOf', 'text'],
-  8: ['correction', 'text'],
-  9: ['measuredCenticarats', integer],
-  10: ['countedParcels', integer],
-  11: ['sealCondition', integer],
-};
-const certificate: Shape = {
-  ...certificateFields,
-  10: ['parcels', integer],
-  11: ['hsLines', [{1: ['code', 'text']}]],
-  12: ['sources', [{1: ['name', 'text']}]],
-  14: ['expiryDay', integer],
-  21: ['issuedMs', integer],
-  22: ['shippedMs', integer],
-  25: ['receivedCenticarats', integer],
-  27: ['receivedParcels', integer],
-  30: ['acknowledgement', acknowledgement],
-  31: ['unchecked', integer],
-  33: ['replaces', 'text'],
-  35: ['history', [historyLine]],
-  38: ['lateCause', 'text'],
-  40: ['measures', ['text']],
-  42: ['secondPapers', integer],
-  43: ['shipDay', integer],
-  44: ['receiptDay', integer],
-  45: ['earlierAcknowledgements', [acknowledgement]],
-  46: ['dispute', {1: ['cause', 'text'], 2: ['atMs', integer], 5: ['closedMs', integer]}],
-  57: ['contest', {1: ['cause', 'text'], 2: ['atMs', integer]}],
-  64: ['proposals', {2: ['pending', [{1: ['id', 'text'], 2: ['participant', 'text'], 3: ['untilMs', integer]}]]}],
-  65: ['revisionEnvelopeId', 'bytes'],
-  66: ['receiptCorrections', integer],
-  67: ['removedOrigins', ['text']],
-  68: ['formerImporters', ['text']],
-  69: ['unattestedCenticarats', integer],
-  73: ['banException', 'text'],
-  74: ['exceptedBans', ['text']],
-  76: ['deliveries', [{2: ['receiptDay', integer], 3: ['centicarats', integer], 5: ['parcels', integer]}]],
-};
-const incidentReport: Shape = {
-  1: ['reporter', 'text'],
-  2: ['kind', 'text'],
-  6: ['goods', 'text'],
-  7: ['atMs', integer],
-  8: ['closedMs', integer],
-};
+const exportFields = [
+  'parcels', 'hsLines', 'expiryDay', 'issuedMs', 'shippedMs', 'shipDay', 'history', 'lateCause', 'measures',
+  'secondPapers', 'exceptedBans'
+] as const;
+const receiptFields = [
+  'receivedParcels', 'acknowledgement', 'unchecked', 'receiptDay', 'earlierAcknowledgements', 'dispute', 'deliveries'
+] as const;
+const correctionFields = [
+  'proposals', 'revisionEnvelopeId', 'receiptCorrections', 'removedOrigins', 'formerImporters', 'unattestedCenticarats'
+] as const;
+const parameters = select(v1.Parameters, ['toleranceBasisPoints']);
 
-/// The shapes by the first part of the state key.
+/// The shapes by the first part of the state key. They leave out unused lists, whose entries would count as work.
 const shapes = {
-  certificate,
-  'lot': lotFields,
-  'licence': {
-    ...licenceFields,
-    1: ['id', 'text'],
-    2: ['participant', 'text'],
-    8: ['cause', 'text'],
-  } as Shape,
-  'trade-note': {...noteFields, 8: ['sources', [{1: ['name', 'text']}]]} as Shape,
-  'export-note': {2: ['sources', [{1: ['name', 'text']}]], 4: ['releasedMs', integer]} as Shape,
-  'correction': correctionFields,
-  'key': {8: ['toMs', integer], 9: ['revokedMs', integer]} as Shape,
-  'added-origins': {1: ['origins', ['text']], 2: ['unknownOrigin', integer]} as Shape,
-  'incident': {
-    2: ['reports', [incidentReport]],
-    3: ['answers', [{1: ['by', 'text'], 4: ['atMs', integer]}]],
-    4: ['closedMs', integer],
-    5: ['answeredReporters', ['text']],
-  } as Shape,
-  'network': {
-    4: ['parameters', {2: ['toleranceBasisPoints', integer]}],
-    6: ['rules', {1: ['number', integer]}],
-    8: ['changes', [{1: ['parameter', 'text'], 2: ['value', integer], 3: ['fromMs', integer]}]],
-  } as Shape,
-  'clock': {1: ['nowMs', integer]} as Shape,
-  'participant': {
-    5: ['admittedMs', integer],
-    8: ['withdrawnMs', integer],
-    10: ['successor', 'text'],
-    11: ['past', [{1: ['fromMs', integer], 2: ['toMs', integer]}]],
-  } as Shape,
-  'measures-on': {1: ['measures', ['text']]} as Shape,
-  'measure': {
-    1: ['id', 'text'],
-    2: ['target', 'text'],
-    3: ['kind', integer],
-    4: ['imposedBy', 'text'],
-    6: ['fromMs', integer],
-    7: ['toMs', integer],
-    9: ['zones', ['text']],
-    11: ['resolution', 'text'],
-  } as Shape,
-  'ban': {
-    1: ['importer', 'text'],
-    2: ['origin', 'text'],
-    3: ['instrument', 'text'],
-    4: ['fromMs', integer],
-    5: ['toMs', integer],
-    6: ['hsCodes', ['text']],
-    7: ['coversExports', integer],
-    8: ['coversUnknown', integer],
-    9: ['allowsExceptions', integer],
-    10: ['enteredMs', integer],
-  } as Shape,
-  'unknown-origin-bans': {1: ['origins', ['text']]} as Shape,
-  'closed-areas': {
-    2: ['closures', [{1: ['zone', 'text'], 2: ['cause', 'text'], 3: ['fromMs', integer], 4: ['toMs', integer]}]],
-  } as Shape,
+  'certificate':
+      select(v1.CertificateRecord, [...certificateFields, ...exportFields, ...receiptFields, ...correctionFields]),
+  'lot': v1.LotRecord,
+  'licence': select(v1.LicenceRecord, [...licenceFields, 'id', 'participant', 'cause']),
+  'trade-note': v1.TradeNoteRecord,
+  'export-note': v1.ExportNoteRecord,
+  'correction': correctionShape,
+  'key': v1.KeyRecord,
+  'added-origins': v1.AddedOriginsRecord,
+  'incident': v1.IncidentRecord,
+  'network': select(v1.NetworkRecord, ['rules', 'parameterChanges'], {parameters}),
+  'clock': v1.ClockRecord,
+  'participant': select(v1.ParticipantRecord, ['admittedMs', 'withdrawnMs', 'successor', 'past']),
+  'measures-on': v1.MeasureIndex,
+  'measure': select(v1.MeasureRecord, ['id', 'target', 'kind', 'imposedBy', 'fromMs', 'toMs', 'zones', 'resolution']),
+  'ban': v1.BanRecord,
+  'unknown-origin-bans': v1.UnknownOriginBans,
+  'closed-areas': v1.ClosedAreasRecord,
 };
 type RecordKind = keyof typeof shapes;
 
@@ -173,9 +88,9 @@ function withNumbers(value: unknown): unknown {
 function decode(kind: RecordKind, value: Uint8Array): Message|undefined {
   try {
     const record = withNumbers(readRecordValue(value, shapes[kind])) as Message;
-    if (kind === 'correction' && record['step'] !== 0 && !stepKinds[record['step'] - 1]) return undefined;
+    if (kind === 'correction' && record['step'] !== 0 && !stepKindNames[record['step']]) return undefined;
     if (kind !== 'certificate') return record;
-    const state = states[record['state'] - 1];
+    const state = certificateStateNames[record['state']];
     return state ? {...record, state} : undefined;
   } catch {
     return undefined;

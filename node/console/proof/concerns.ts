@@ -1,10 +1,14 @@
 // Finds the concerns of a chain's certificates, lots and licences in the proven records of a file. It shares no code
 // with node/facts/concerns/, and a test compares the results of both for every kind of concern.
+import {SealCondition} from 'generated/enums';
+import {Since} from 'generated/rules';
+
 import {AssessedRecords, concern, concernOfEvent, isCertificateId, isChecked, isConfirmed, isInUse, isUnderWay, isUnshipped, originsOf, ProvenConcern, unavailable} from './assessed_records';
-import {Corrections, correctionsVersion} from './corrections';
+import {Corrections} from './corrections';
 import {amountOf} from './decode';
 import {Message} from './reader';
 import {Restrictions} from './restrictions';
+import {dayMs} from './wire';
 
 /// The concerns of one record.
 export interface ProvenAssessment {
@@ -12,14 +16,8 @@ export interface ProvenAssessment {
   unchecked: string[];        ///< the groups of facts for which the file lacks records
 }
 
-const dayMs = 86_400_000;
 const levels = ['stop', 'check', 'note'];
 const wholeBasisPoints = 10_000n;
-/// The first rules version in which an answered report is only a check, and parameter changes apply by their dates.
-const answersVersion = 4;
-/// The first rules version in which two weights can always differ by 0.01 carat.
-const minimumToleranceVersion = 5;
-const sealConditionBroken = 2;
 /// An omitted date is taken from UTC, which can differ this much from a stated local date.
 const timeZoneDays = 1;
 /// The most lost certificates that are read for one replacement.
@@ -59,7 +57,7 @@ function findInState(certificate: Message, found: ProvenConcern[]): void {
   if (state === 'confirmed_short')
     found.push(concern('short_delivery', 'note', importer, receivedMs, {
       received: caratsText(certificate['receivedCenticarats']),
-      declared: caratsText(certificate['centicarats']),
+      declared: caratsText(certificate['weightCenticarats']),
       received_parcels: certificate['receivedParcels'],
       declared_parcels: certificate['parcels'],
     }));
@@ -72,14 +70,14 @@ function findInState(certificate: Message, found: ProvenConcern[]): void {
 }
 
 function findInMeasurement(certificate: Message, found: ProvenConcern[]): void {
-  const {history, parcels, centicarats, receivedParcels, receivedCenticarats} = certificate;
+  const {history, parcels, weightCenticarats: centicarats, receivedParcels, receivedCenticarats} = certificate;
   const hold = newestFirst(history).find(
       (line) => line['measuredCenticarats'] || line['countedParcels'] || line['sealCondition']);
   if (!hold) return;
   const {by, atMs, measuredCenticarats: measured, countedParcels: counted, sealCondition} = hold;
   const isOpen = isUnderWay(certificate);
   const add = (code: string, values = {}) => found.push(concern(code, isOpen ? 'check' : 'note', by, atMs, values));
-  if (sealCondition === sealConditionBroken) add('office_seals');
+  if (sealCondition === SealCondition.broken) add('office_seals');
   const isUnexplained = (figure: number, declared: number, received: number) =>
       figure !== 0 && figure !== declared && (isOpen || (isConfirmed(certificate) && figure !== received));
   if (isUnexplained(counted, parcels, receivedParcels)) add('office_parcels', {counted, declared: parcels});
@@ -155,7 +153,7 @@ class Search {
     this.attempt('sources', () => {
       const certificate = this.records.require('certificate', id);
       if (!isInUse(certificate) || certificate['state'] === 'replaced') return;
-      for (const source of new Set((certificate['sources'] as Message[]).map(({name}) => name)))
+      for (const source of new Set((certificate['sources'] as Message[]).map(({number}) => number)))
         this.attempt('sources', () => this.inherit(source));
     });
     return this.assess('certificate', id);
@@ -213,7 +211,7 @@ class Search {
   }
 
   private lot(lot: Message): void {
-    this.attempt('restrictions', () => this.restrictions().ofOrigins(lot, lot['centicarats']));
+    this.attempt('restrictions', () => this.restrictions().ofOrigins(lot, lot['weightCenticarats']));
   }
 
   private licence(licence: Message): void {
@@ -249,13 +247,13 @@ class Search {
   private laterSource({shipDay, sources}: Message): void {
     if (shipDay === 0) return;
     const isLater = (name: string) => firstReceiptDay(this.records.source(name) ?? {}) > shipDay + timeZoneDays;
-    const record = (sources as Message[]).map(({name}) => name as string).filter(isCertificateId).find(isLater);
+    const record = (sources as Message[]).map(({number}) => number as string).filter(isCertificateId).find(isLater);
     if (record) this.found.push(concern('received_after_export', 'check', '', 0, {record}));
   }
 
   private unlistedOrigins(certificate: Message, followsOrigins: boolean): void {
     // If the version is unknown, the restrictions are already listed as not checked.
-    const hasCorrections = ifAvailable(() => this.records.rulesVersion() >= correctionsVersion);
+    const hasCorrections = ifAvailable(() => this.records.rulesVersion() >= Since.corrections);
     if (hasCorrections) this.attempt('sources', () => this.corrections().missingOrigins(certificate));
     if (!followsOrigins) return;
     this.attempt('sources', () => {
@@ -295,7 +293,7 @@ class Search {
     // An answer under an older rules version did not mark the reporter.
     const hasOlderAnswer = (report: Message) => answeredReporters.length === 0 &&
         (answers as Message[]).some(({by, atMs}) => by === exporter && atMs >= report['atMs']);
-    if (unmarked.every(hasOlderAnswer) && this.records.rulesVersion() >= answersVersion)
+    if (unmarked.every(hasOlderAnswer) && this.records.rulesVersion() >= Since.answeredDuplicateIsWarning)
       this.addReport('duplicate_answered', 'check', open[0] ?? all[0]);
     else
       this.addReport('duplicate_reported', 'stop', unmarked[0] ?? all[0]);
@@ -308,33 +306,34 @@ class Search {
   }
 
   private toleranceAt(timeMs: number): bigint {
-    const {parameters, changes} = this.records.require('network');
+    const {parameters, parameterChanges: changes} = this.records.require('network');
     const due = (changes as Message[]).filter(({parameter,
                                                 fromMs}) => parameter === 'tolerance_basis_points' && fromMs <= timeMs);
-    if (this.records.rulesVersion() >= answersVersion) due.sort((one, other) => one['fromMs'] - other['fromMs']);
+    if (this.records.rulesVersion() >= Since.parameterChangesByDate)
+      due.sort((one, other) => one['fromMs'] - other['fromMs']);
     return BigInt(due.pop()?.['value'] ?? parameters?.toleranceBasisPoints ?? 0);
   }
 
   private earlierAcknowledgements({acknowledgement: report, earlierAcknowledgements, importer}: Message): void {
     const earlier = earlierAcknowledgements as Message[];
-    const other =
-        earlier.find(({centicarats, parcels}) => centicarats !== report.centicarats || parcels !== report.parcels);
+    const other = earlier.find(
+        (one) => one['weightCenticarats'] !== report.weightCenticarats || one['parcels'] !== report.parcels);
     if (other)
       this.found.push(concern(
           'report_corrected', 'note', importer, report.atMs,
-          {importer: caratsText(other['centicarats']), parcels: other['parcels']}));
+          {importer: caratsText(other['weightCenticarats']), parcels: other['parcels']}));
     if (!doubtsSeals(report) && earlier.some(doubtsSeals))
       this.found.push(concern('seals_corrected', 'note', importer, report.atMs));
   }
 
   private acknowledgement(certificate: Message): void {
-    const {acknowledgement: report, parcels, centicarats, receivedCenticarats} = certificate;
+    const {acknowledgement: report, parcels, weightCenticarats: centicarats, receivedCenticarats} = certificate;
     const level = isChecked(certificate) ? 'note' : 'check';
     const add = (code: string, values = {}) =>
         this.found.push(concern(code, level, certificate['importer'], report.atMs, values));
     const differsFrom = (weight: number) => {
-      const difference = BigInt(Math.abs(report.centicarats - weight));
-      if (difference === 1n && this.records.rulesVersion() >= minimumToleranceVersion) return false;
+      const difference = BigInt(Math.abs(report.weightCenticarats - weight));
+      if (difference === 1n && this.records.rulesVersion() >= Since.minimumTolerance) return false;
       return difference > 0n && difference * wholeBasisPoints > BigInt(weight) * this.toleranceAt(report.atMs);
     };
     this.earlierAcknowledgements(certificate);
@@ -342,14 +341,14 @@ class Search {
     const since = (certificate['deliveries'] as Message[]).filter(({receiptDay}) => receiptDay >= dayOf(report.atMs));
     const later = (figure: string) => since.reduce((sum: number, delivery) => sum + delivery[figure], 0);
     const isPartial = since.length > 0 && (isChecked(certificate) || certificate['state'] === 'confirmed') &&
-        !differsFrom(receivedCenticarats - later('centicarats'));
+        !differsFrom(receivedCenticarats - later('weightCenticarats'));
     const explainsParcels =
         isPartial && report.parcels < parcels && report.parcels + later('parcels') === certificate['receivedParcels'];
     if (report.parcels !== 0 && report.parcels !== parcels && !explainsParcels)
       add('importer_parcels', {importer: report.parcels, declared: parcels});
-    const importer = caratsText(report.centicarats);
+    const importer = caratsText(report.weightCenticarats);
     if (isPartial) {
-      const values = {importer, later: caratsText(later('centicarats'))};
+      const values = {importer, later: caratsText(later('weightCenticarats'))};
       this.found.push(concern('report_partial', 'note', certificate['importer'], report.atMs, values));
       return;
     }

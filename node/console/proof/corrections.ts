@@ -1,13 +1,13 @@
 // Finds the concerns that corrections cause, in the proven records of a file. Every method may throw `unavailable`,
 // after it has appended what the assessed record itself shows.
+import {stepKindNames} from 'generated/enums';
+import {Since} from 'generated/rules';
+
 import {AssessedRecords, concern, concernOfEvent, isCertificateId, isConfirmed, isUnderWay, originNames, originsOf, ProvenConcern, unavailable} from './assessed_records';
 import {amountOf} from './decode';
 import {Message} from './reader';
-import {stepKinds} from './record_shapes';
 import {toHex} from './wire';
 
-/// The first rules version with records of corrections.
-export const correctionsVersion = 5;
 /// The most applied corrections that are read for one certificate.
 const appliedMax = 50;
 /// The steps that can warn against the goods.
@@ -17,9 +17,9 @@ const checkUntilConfirmed = (certificate: Message) =>
     isUnderWay(certificate) || certificate['unchecked'] ? 'check' : 'note';
 
 function frozenCenticarats(certificate: Message): number {
-  const {unattestedCenticarats: unattested, centicarats, receivedCenticarats, drawnCenticarats} = certificate;
+  const {unattestedCenticarats: unattested, weightCenticarats, receivedCenticarats, drawnCenticarats} = certificate;
   if (unattested === 0 || isUnderWay(certificate)) return unattested;
-  return receivedCenticarats - Math.max(centicarats - unattested, drawnCenticarats);
+  return receivedCenticarats - Math.max(weightCenticarats - unattested, drawnCenticarats);
 }
 
 export class Corrections {
@@ -54,7 +54,7 @@ export class Corrections {
     // The certificate does not show that a proposal has lapsed with its proposer's key.
     for (const entry of entries) {
       const {signatures: [proposer], proposedMs} = this.records.require('correction', entry['id']);
-      if (this.records.rulesVersion() < correctionsVersion || !proposer) throw unavailable;
+      if (this.records.rulesVersion() < Since.corrections || !proposer) throw unavailable;
       const {revokedMs, toMs} = this.records.require('key', toHex(proposer.publicKey));
       if (revokedMs !== 0 || (toMs !== 0 && toMs <= this.nowMs))
         this.found.splice(next, 1);
@@ -81,7 +81,7 @@ export class Corrections {
     // Mixed goods from before rules version 4 never had a list.
     if (!single && origins.length === 0 && !unknownOrigin) return;
     const sought = new Set(this.possiblyAddedOrigins(certificate));
-    for (const {name} of sources as Message[]) {
+    for (const {number: name} of sources as Message[]) {
       const source = sought.size > 0 && isCertificateId(name) && this.records.source(name);
       for (const origin of source ? originNames(originsOf(source)) : [])
         if (sought.delete(origin))
@@ -132,7 +132,7 @@ export class Corrections {
       const {before, after} = correction;
       // Naming another trader also removes the report of the first one.
       const removesReport = before?.certificate?.acknowledgement && !after?.certificate?.acknowledgement;
-      for (const step of [stepKinds[correction['step'] - 1], removesReport ? 'acknowledgement' : '']) {
+      for (const step of [stepKindNames[correction['step']], removesReport ? 'acknowledgement' : '']) {
         if (!step || listed.has(step)) continue;
         listed.add(step);
         this.add(

@@ -1,9 +1,12 @@
-// Decodes the state records of a chain of custody. The field numbers are those of state.proto and controls.proto, which
-// never change, so no schema from a node is needed.
+// Decodes the state records of a chain of custody. It needs no schema from a node.
+import {Basis, certificateStateNames, stepKindNames, voucherNames} from 'generated/enums';
+import * as v1 from 'generated/shapes';
+
 import {CorrectedFacts, Correction, Step} from './chain';
-import {Message, readRecordValue, Shape} from './reader';
-import {certificateFields, correctionFields, integer, licenceFields, lotFields, noteFields, states, stepKinds} from './record_shapes';
+import {Message, readRecordValue, select, Shape} from './reader';
+import {certificateFields, correctionShape, licenceShape} from './record_shapes';
 import {Rejection} from './rejection';
+import {dayMs} from './wire';
 
 /// The carats that a record drew from the record `name`.
 export interface Draw {
@@ -48,49 +51,20 @@ const recordTextBytesMax = 2048;
 const correctionTextBytesMax = 4096;
 const utf8 = new TextEncoder();
 
-const dayMs = 86_400_000;
-const productionBasis = 1n;
 
-const draw: Shape = {
-  1: ['name', 'text'],
-  2: ['centicarats', integer],
-};
-const certificate: Shape = {
-  ...certificateFields,
-  12: ['sources', [draw]],
-  13: ['issueDay', integer],
-  25: ['receivedCenticarats', integer],
-  33: ['replaces', 'text'],
-  34: ['replacedBy', 'text'],
-  49: ['vouchedBy', integer],
-  50: ['receiptVouchedBy', integer],
-  57: ['contest', {}],
-  72: ['allocated', integer],
-  73: ['banException', 'text'],
-};
-const lot: Shape = {
-  ...lotFields,
-  1: ['lot', 'text'],
-  2: ['holder', 'text'],
-  9: ['addedMs', integer],
-  10: ['motion', 'text'],
-  11: ['cause', 'text'],
-};
-const tradeNote: Shape = {
-  ...noteFields,
-  1: ['id', 'text'],
-  2: ['participant', 'text'],
-  8: ['sources', [draw]],
-  11: ['holder', 'text'],
-  12: ['signedMs', integer],
-};
+const certificate = select(
+    v1.CertificateRecord,
+    [...certificateFields, 'issueDay', 'replacedBy', 'vouchedBy', 'receiptVouchedBy', 'allocated']);
+const prices = select(v1.CertificateRecord, ['valueCents', 'receivedValueCents']);
 
-/// The names of the enum Voucher, from the value 1 on.
-const vouchers = ['exporter', 'importer', 'importer_only', 'exporter_only', 'opening_stock'];
+function drawsOf({sources}: Message): Draw[] {
+  return sources.map(
+      ({number, note, weightCenticarats: centicarats}: Message) => ({name: number ?? note, centicarats}));
+}
 
 /// Returns an enum value's name, or undefined if it is not set. A value of a newer release is returned as its number.
-function nameOf(names: string[], value: bigint): string|undefined {
-  return value === 0n ? undefined : names[Number(value) - 1] ?? String(value);
+function nameOf(names: Record<number, string>, value: bigint): string|undefined {
+  return value === 0n ? undefined : names[Number(value)] ?? String(value);
 }
 
 function checkTextSize(bytesMax: number, ...parts: Message[]): void {
@@ -138,10 +112,11 @@ export function readCertificate(value: Uint8Array): Goods {
     facts: {
       kind: 'certificate',
       name: record['number'],
-      weightCenticarats: Number(record['centicarats']),
-      vouchedBy: nameOf(vouchers, record['vouchedBy']) ?? 'exporter',
-      receiptVouchedBy: nameOf(vouchers, record['receiptVouchedBy']) ?? (record['receivedMs'] ? 'importer' : undefined),
-      state: nameOf(states, record['state']),
+      weightCenticarats: Number(record['weightCenticarats']),
+      vouchedBy: nameOf(voucherNames, record['vouchedBy']) ?? 'exporter',
+      receiptVouchedBy:
+          nameOf(voucherNames, record['receiptVouchedBy']) ?? (record['receivedMs'] ? 'importer' : undefined),
+      state: nameOf(certificateStateNames, record['state']),
       exporter: record['exporter'],
       importer: record['importer'],
       issueDate: dateOf(record['issueDay']),
@@ -153,12 +128,12 @@ export function readCertificate(value: Uint8Array): Goods {
       balance: balanceOf(record['number'], record, record['receivedCenticarats']),
       banException: record['banException'] || undefined,
     },
-    centicarats: record['centicarats'],
+    centicarats: record['weightCenticarats'],
     drawnCenticarats: record['drawnCenticarats'],
     usedCenticarats: record['drawnCenticarats'] + record['writtenOffCenticarats'],
     origins: originsOf(record),
-    sources: record['sources'],
-    isProduction: record['basis'] === productionBasis,
+    sources: drawsOf(record),
+    isProduction: record['basis'] === BigInt(Basis.production),
     replaces: record['replaces'],
     replacesCorrected: record['replacesCorrected'] !== 0n,
     replacedBy: record['replacedBy'],
@@ -166,18 +141,18 @@ export function readCertificate(value: Uint8Array): Goods {
 }
 
 export function readLot(value: Uint8Array): Goods {
-  const record = readRecord(value, lot);
+  const record = readRecord(value, v1.LotRecord);
   return {
     facts: {
       kind: 'lot',
       name: record['lot'],
-      weightCenticarats: Number(record['centicarats']),
+      weightCenticarats: Number(record['weightCenticarats']),
       vouchedBy: 'opening_stock',
       participant: record['holder'],
-      balance: balanceOf(record['lot'], record, record['centicarats']),
+      balance: balanceOf(record['lot'], record, record['weightCenticarats']),
       addition: additionOf(record),
     },
-    centicarats: record['centicarats'],
+    centicarats: record['weightCenticarats'],
     drawnCenticarats: record['drawnCenticarats'],
     usedCenticarats: record['drawnCenticarats'] + record['writtenOffCenticarats'],
     origins: originsOf(record),
@@ -191,31 +166,30 @@ export function readLot(value: Uint8Array): Goods {
 
 /// Returns true if the record is a certificate or an incident report with a value in plaintext dollars.
 export function hasPrice(key: string, value: Uint8Array): boolean {
-  if (key.startsWith('certificate/'))
-    return Object.values(readRecordValue(value, {9: ['cents', integer], 26: ['received', integer]})).some(Boolean);
+  if (key.startsWith('certificate/')) return Object.values(readRecordValue(value, prices)).some(Boolean);
   if (!key.startsWith('incident/')) return false;
-  const {reports} = readRecordValue(value, {2: ['reports', [{5: ['cents', integer]}]]});
-  return (reports as Message[]).some(({cents}) => cents !== 0n);
+  const {reports} = readRecordValue(value, v1.IncidentRecord);
+  return (reports as Message[]).some(({valueCents}) => valueCents !== 0n);
 }
 
 /// Returns the production and purchase notes that an export note names, and whether it has given their carats back.
 export function readExportNote(value: Uint8Array): {sources: Draw[], isReleased: boolean} {
-  const {sources, releasedMs} = readRecordValue(value, {2: ['sources', [draw]], 4: ['releasedMs', integer]});
-  return {sources, isReleased: releasedMs !== 0n};
+  const record = readRecordValue(value, v1.ExportNoteRecord);
+  return {sources: drawsOf(record), isReleased: record['releasedMs'] !== 0n};
 }
 
 /// Returns the id of a record's latest applied correction, or ''.
 export function readLastCorrection(kind: Correction['kind'], value: Uint8Array): string {
-  const shapes = {certificate: certificateFields, licence: licenceFields, note: noteFields};
+  const shapes = {certificate, licence: licenceShape, note: v1.TradeNoteRecord};
   return readRecordValue(value, shapes[kind])['lastCorrection'];
 }
 
 function correctedFactsOf({certificate, licence, note}: Message = {}): CorrectedFacts {
   const {origin, origins = [], unknownOrigin, shipDay, shippedMs = 0n} = certificate ?? {};
   return {
-    state: nameOf(states, certificate?.state ?? 0n) ?? '',
+    state: nameOf(certificateStateNames, certificate?.state ?? 0n) ?? '',
     importer: certificate?.importer ?? '',
-    weightCenticarats: Number((note ?? certificate)?.centicarats ?? 0),
+    weightCenticarats: Number((note ?? certificate)?.weightCenticarats ?? 0),
     receivedCenticarats: Number(certificate?.receivedCenticarats ?? 0),
     zone: licence?.area ?? certificate?.zone ?? '',
     licence: note?.licence ?? '',
@@ -234,11 +208,11 @@ function correctedFactsOf({certificate, licence, note}: Message = {}): Corrected
 /// Decodes a correction of the record `about`. Also returns the id of that record's previous one, or ''.
 export function readCorrection(value: Uint8Array, about: Pick<Correction, 'kind'|'record'>): [Correction, string] {
   const {id, step, endedMs, signatures, cause, widens, removedOrigins, before, after, previous} =
-      readRecordValue(value, correctionFields);
+      readRecordValue(value, correctionShape);
   const correction = {
     ...about,
     id,
-    step: nameOf(stepKinds, step) ?? '',
+    step: nameOf(stepKindNames, step) ?? '',
     // This throws for a time that no page could display.
     appliedMs: Date.parse(new Date(Number(endedMs)).toISOString()),
     signedBy: (signatures as Message[]).map(({holder, party, motion}) => holder || party + motion),
@@ -253,19 +227,19 @@ export function readCorrection(value: Uint8Array, about: Pick<Correction, 'kind'
 }
 
 export function readLicence(value: Uint8Array): Licence {
-  return readRecord(value, licenceFields) as Licence;
+  return readRecord(value, licenceShape) as Licence;
 }
 
 /// Decodes a production or purchase note. The callback `licenceOf` returns the licence with an id.
 export function readTradeNote(value: Uint8Array, licenceOf: (id: string) => Licence): TradeNote {
-  const record = readRecord(value, tradeNote);
+  const record = readRecord(value, v1.TradeNoteRecord);
   const {kind, holder, area, revokedMs, cancelled} = licenceOf(record['licence']);
   const isProduction = record['kind'] === 'production';
   return {
     facts: {
       kind: isProduction ? 'production' : 'purchase',
       name: record['id'],
-      weightCenticarats: Number(record['centicarats']),
+      weightCenticarats: Number(record['weightCenticarats']),
       participant: record['participant'],
       zone: isProduction && area || undefined,
       licence: record['licence'],
@@ -276,7 +250,7 @@ export function readTradeNote(value: Uint8Array, licenceOf: (id: string) => Lice
       isLicenceRevoked: revokedMs !== 0n,
       isSignedByBuyer: record['signedMs'] !== 0n,
     },
-    sources: record['sources'],
+    sources: drawsOf(record),
     reachesMine: isProduction && cancelled === 0n,
   };
 }

@@ -1,9 +1,10 @@
 // Decodes proven state records and events from protobuf bytes into the node's JSON format.
-import {Message, read, Shape} from './reader';
-import {Field, Fields, Json, otherField, Schema, toHex} from './wire';
+import {EventField} from 'generated/enums';
+import * as v1 from 'generated/shapes';
 
-const dayMs = 86_400_000;
-const most64 = 2n ** 64n - 1n;
+import {integerMax, Message, read, Shape} from './reader';
+import {dayMs, Field, Fields, Json, Schema, toHex} from './wire';
+
 
 /// Returns the wire layout of a message of the schema.
 export function shapeOf(schema: Schema, message: string): Shape {
@@ -12,7 +13,7 @@ export function shapeOf(schema: Schema, message: string): Shape {
     const kind = field.kind === 'message' ? shapeOf(schema, field.message ?? '') :
         field.kind === 'text'             ? 'text' :
         field.kind === 'bytes'            ? 'bytes' :
-                                            most64;
+                                            integerMax;
     shape[field.number] = [field.json, field.list ? [kind] : kind];
   }
   return shape;
@@ -20,16 +21,14 @@ export function shapeOf(schema: Schema, message: string): Shape {
 
 /// Decodes the output of encodeEvent(). The event's name is returned in `action`.
 export function decodeEvent(schema: Schema, bytes: Uint8Array): Fields {
-  const packed = {url: 1, content: 2};
-  const shape:
-      Shape = {[otherField]: ['other', {[packed.url]: ['url', 'text'], [packed.content]: ['content', 'bytes']}]};
+  const shape: Shape = {[EventField.other]: ['other', v1.Any]};
   for (const {name, field, message} of schema.events)
     if (field !== undefined) shape[field] = [name, shapeOf(schema, message)];
   const event = read(bytes, shape);
-  const other = event['other'] as {url: string, content: Uint8Array} | undefined;
-  const kind = schema.events.find(({name, type_url}) => other ? type_url === other.url : event[name] !== undefined);
+  const other = event['other'] as {typeUrl: string, value: Uint8Array} | undefined;
+  const kind = schema.events.find(({name, type_url}) => other ? type_url === other.typeUrl : event[name] !== undefined);
   if (!kind) throw new Error('this node knows no such event');
-  const content = other ? read(other.content, shapeOf(schema, kind.message)) : event[kind.name];
+  const content = other ? read(other.value, shapeOf(schema, kind.message)) : event[kind.name];
   return {action: kind.name, ...fieldsOf(schema, kind.message, content)};
 }
 

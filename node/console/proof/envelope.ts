@@ -1,22 +1,14 @@
 // Reads signed envelopes (kimberlite/v1/envelope.proto).
-import {read, Shape} from './reader';
+import * as v1 from 'generated/shapes';
+
+import {Message, read} from './reader';
 import {tagged} from './sha2';
 import {toHex} from './wire';
 
-const most64 = 2n ** 64n - 1n;
-
-export const signedShape: Shape = {
-  1: ['payload', 'bytes'],
-  2: ['key', 'bytes'],
-  3: ['signature', 'bytes']
-};
-export const envelopeShape: Shape = {
-  1: ['chainId', 'bytes'],
-  2: ['participant', 'text'],
-  3: ['notAfter', most64],
-  4: ['nonce', 'bytes'],
-  5: ['events', ['bytes']],
-};
+/// Returns the fields of the envelope inside a signed one, without checking the signature. Throws if it is malformed.
+export function envelopeIn(signed: Uint8Array): Message {
+  return read(read(signed, v1.SignedEnvelope)['payload'], v1.Envelope);
+}
 
 /// Returns the id of a signed envelope, in hex.
 export function envelopeIdOf(signed: Uint8Array): string {
@@ -25,5 +17,5 @@ export function envelopeIdOf(signed: Uint8Array): string {
 
 /// Returns the time after which the ledger refuses the envelope, in milliseconds since 1970. Throws if it is malformed.
 export function expiryMsOf(signed: Uint8Array): number {
-  return Number(read(read(signed, signedShape)['payload'], envelopeShape)['notAfter']);
+  return Number(envelopeIn(signed)['notAfterMs']);
 }

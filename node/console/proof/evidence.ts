@@ -1,11 +1,13 @@
 // Verifies an evidence file (node/custody/README.md) without a node. The file's own genesis document is the root of
 // trust, so the caller must compare the resulting fingerprint with a trusted one, or show it for comparison.
+import * as v1 from 'generated/shapes';
+
 import {assessedNoteKeys, Chain} from './chain';
 import {assessChain} from './concerns';
 import {computeChain} from './custody';
 import {requiredFormat} from './evidence_format';
-import {proofFile, readGenesis} from './proof';
-import {Message, read, Shape} from './reader';
+import {readGenesis} from './proof';
+import {Message, read} from './reader';
 import {rejectingAs, Rejection} from './rejection';
 import {checkRecords, checkSubject, describeFile, VerifiedFile} from './verified_file';
 
@@ -17,15 +19,6 @@ export interface VerifiedEvidence extends VerifiedFile {
 const formatFamily = 'kimberlite/custody-evidence/';
 /// The formats of a file without and with facts of rules version 5.
 const formats = [`${formatFamily}1`, `${formatFamily}2`];
-
-// The records stay bytes here, so that parsing them can be spread over several slices.
-const evidence: Shape = {
-  1: ['format', 'text'],
-  2: ['genesis', 'bytes'],
-  3: ['certificate', proofFile()],
-  4: ['records', ['bytes']],
-  5: ['omitsReexports', 1n],
-};
 
 function isForkFile(file: Uint8Array): boolean {
   try {
@@ -43,7 +36,7 @@ function parse(file: Uint8Array): Message {
         isForkFile(file) ? 'fork_file' : 'not_evidence', `the file does not start with ${formatFamily}`);
   if (!formats.includes(named) && /^\d+$/.test(named.slice(formatFamily.length)))
     throw new Rejection('newer_format', `the file's format is ${named}`);
-  const message = read(file, evidence);
+  const message = read(file, v1.CustodyEvidence);
   if (!formats.includes(message['format'])) throw new Error(`the file's format is not ${formats.join(' or ')}`);
   if (message['certificate']?.['map'] === undefined) throw new Error('the file has no proof of a certificate');
   // readGenesis() ignores a byte order mark, so the fingerprint would not cover it.

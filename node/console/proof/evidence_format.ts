@@ -1,51 +1,42 @@
-// Finds the format that the records of an evidence file need (node/custody/README.md). The field numbers are those of
-// the schema, which never change.
-import {Message, readRecordValue, Shape} from './reader';
-import {integer} from './record_shapes';
+// Finds the format that the records of an evidence file need (node/custody/README.md).
+import {Since} from 'generated/rules';
+import * as v1 from 'generated/shapes';
 
-/// The first rules version whose tolerance is at least 0.01 ct.
-const minimumToleranceSince = 5n;
+import {Message, readRecordValue, select, Shape} from './reader';
 
-/// Returns a shape with the given fields, each named by its number.
-function shapeWith(integers: number[], blocks: number[] = [], messages: Record<number, Shape> = {}): Shape {
-  return Object.fromEntries([
-    ...integers.map((number) => [number, [`${number}`, integer]]),
-    ...blocks.map((number) => [number, [`${number}`, ['bytes']]]),
-    ...Object.entries(messages).map(([number, shape]) => [number, [number, [shape]]]),
-  ]);
+/// The newest rules version whose fields the verifiers of format 1 know.
+const rulesOfFormat1 = 4;
+/// A record keeps its queue after a proposal was withdrawn, and every new licence has its time of entry.
+const exemptFields = ['proposals', 'grantedMs'];
+
+/// Returns the fields that need format 2, and the messages that contain such a field.
+function newFieldsOf(shape: Shape): Shape {
+  return Object.fromEntries(Object.entries(shape).flatMap(([number, [name, kinds, since = 0]]) => {
+    const kind = Array.isArray(kinds) ? kinds[0] : kinds;
+    if (kind === v1.PendingCorrection || (since > rulesOfFormat1 && !exemptFields.includes(name)))
+      return [[number, [name, typeof kind === 'bigint' ? kinds : ['bytes']]]];
+    const inner = typeof kind === 'object' ? newFieldsOf(kind) : {};
+    return Object.keys(inner).length > 0 ? [[number, [name, [inner]]]] : [];
+  })) as Shape;
 }
 
-const acknowledgement = shapeWith([7]);
-const historyLine = shapeWith([9, 10, 11], [8]);
-const queue = shapeWith([], [2]);
-const certificateParts = {
-  30: acknowledgement,
-  35: historyLine,
-  45: acknowledgement,
-  64: queue,
-};
-
-/// The fields that need format 2, by the first part of the state key. A test compares them with the schema.
+/// The records that have such fields, by the first part of the state key. A test compares them with the schema.
 const newFields = new Map([
-  ['added-origins', shapeWith([2], [1])],
-  ['ban', shapeWith([9, 10])],
-  ['certificate', shapeWith([62, 66, 69, 70, 71, 72, 75], [63, 65, 67, 68, 73, 74, 76], certificateParts)],
-  ['key', shapeWith([22, 23])],
-  ['licence', shapeWith([10, 13], [11], {12: queue})],
-  ['lot', shapeWith([8, 9], [10, 11])],
-  ['measure', shapeWith([], [11])],
-  ['recordings', shapeWith([], [], {2: queue})],
-  ['technical', shapeWith([6])],
-  ['trade-note', shapeWith([13, 16, 17], [14], {15: queue})],
+  ['added-origins', newFieldsOf(v1.AddedOriginsRecord)],
+  ['ban', newFieldsOf(v1.BanRecord)],
+  ['certificate', newFieldsOf(v1.CertificateRecord)],
+  ['key', newFieldsOf(v1.KeyRecord)],
+  ['licence', newFieldsOf(v1.LicenceRecord)],
+  ['lot', newFieldsOf(v1.LotRecord)],
+  ['measure', newFieldsOf(v1.MeasureRecord)],
+  ['recordings', newFieldsOf(v1.RecordingsRecord)],
+  ['technical', newFieldsOf(v1.TechnicalRecord)],
+  ['trade-note', newFieldsOf(v1.TradeNoteRecord)],
 ]);
 /// The kinds of record that only rules version 5 writes.
 const newKinds = ['correction', 'write-off'];
 
-const weights: Shape = {
-  8: ['declared', integer],
-  25: ['received', integer],
-  30: ['report', {2: ['centicarats', integer]}],
-};
+const weights = select(v1.CertificateRecord, ['weightCenticarats', 'receivedCenticarats', 'acknowledgement']);
 
 /// Returns no fields for a damaged record, which the chain rejects and the assessment reports as not checked.
 function fieldsIn(value: Uint8Array|undefined, shape: Shape|undefined): Message {
@@ -63,16 +54,16 @@ function hasValue(field: bigint|object): boolean {
 
 /// Returns true if the trader's weight is 0.01 ct from another, which only the minimum tolerance may allow.
 function reportsLeastDifference(certificate: Uint8Array): boolean {
-  const {declared, received, report} = fieldsIn(certificate, weights);
-  const reported: bigint = report?.centicarats ?? 0n;
+  const {weightCenticarats: declared, receivedCenticarats: received, acknowledgement} = fieldsIn(certificate, weights);
+  const reported: bigint = acknowledgement?.weightCenticarats ?? 0n;
   const isNextTo = (weight: bigint) => weight > 0n && (weight === reported + 1n || weight === reported - 1n);
   return reported > 0n && [declared, received].some(isNextTo);
 }
 
 /// `values` has all records of a file by key, including the related ones, with an empty value for a proven absence.
 export function requiredFormat(values: Map<string, Uint8Array>): 1|2 {
-  const {rules} = fieldsIn(values.get('network'), {6: ['rules', {1: ['number', integer]}]});
-  const hasMinimumTolerance = rules?.number >= minimumToleranceSince;
+  const {rules} = fieldsIn(values.get('network'), select(v1.NetworkRecord, ['rules']));
+  const hasMinimumTolerance = rules?.number >= Since.minimumTolerance;
   for (const [key, value] of values) {
     const [kind = ''] = key.split('/');
     if (value.length === 0) continue;

@@ -1,8 +1,9 @@
 // Follows a certificate's export note back to the mines, in the proven records of a file.
+import {Basis} from 'generated/enums';
+
 import type {AssessedRecords} from './assessed_records';
 import type {Message} from './reader';
 
-export const productionBasis = 1;
 /// The most replaced certificates that are searched for an export note.
 const replacementsMax = 100;
 
@@ -27,19 +28,19 @@ export function areaCode(participant: string, name: string): string {
 
 /// Returns the production notes of a certificate's goods, breadth first. May throw `unavailable`.
 export function minesBehind(records: AssessedRecords, {basis, number, replaces}: Message): MinedGoods[] {
-  if (basis !== productionBasis) return [];
+  if (basis !== Basis.production) return [];
   let link = records.find('export-note', number);
   for (let lost = replaces, passed = 0; !link && lost && passed < replacementsMax; ++passed) {
     link = records.find('export-note', lost);
     if (!link) lost = records.find('certificate', lost)?.['replaces'];
   }
   if (!link || link['releasedMs'] !== 0) return [];
-  const notes = new Set<string>((link['sources'] as Message[]).map(({name}) => name));
+  const notes = new Set<string>((link['sources'] as Message[]).map(({note}) => note));
   const mines: MinedGoods[] = [];
   // A Set's iterator also visits the entries that are added during the loop.
   for (const note of notes) {
     const {kind, licence, minedDay, notedMs, sources} = records.require('trade-note', note);
-    for (const {name} of sources as Message[]) notes.add(name);
+    for (const source of sources) notes.add(source.note);
     if (kind !== 'purchase') mines.push({note, minedDay, notedMs, area: records.require('licence', licence)['area']});
   }
   return mines;

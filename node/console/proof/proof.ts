@@ -3,86 +3,20 @@
 // - Their signatures on a checkpoint give the log's root hash.
 // - An inclusion proof gives a block record in that log.
 // - The block's state root gives the value of one key.
+import {Clock, KeyKind, VoteKind, voteKindNames} from 'generated/enums';
+import * as v1 from 'generated/shapes';
+
 import {verifySignature} from './ed25519';
 import {quorum, weakQuorum} from './quorum';
-import {Message, read, readRecordValue, Shape} from './reader';
+import {integerMax, Message, read, readRecordValue} from './reader';
 import {equal, join, sha256, tagged} from './sha2';
 import {toHex} from './wire';
 
-const most32 = 0xffff_ffffn;
-const most64 = 0xffff_ffff_ffff_ffffn;
-const mostTime = 0x7fff_ffff_ffff_ffffn;
 const noteSignaturesMax = 256;
-
-const certificate: Shape = {
-  1: ['kind', 3n],
-  2: ['epoch', most64],
-  3: ['view', most64],
-  4: ['block', 'bytes'],
-  5: ['height', most64],
-  6: ['validators', [most32]],
-  7: ['signatures', ['bytes']],
-  8: ['rescue', 'bytes'],
-};
-export const mapProof: Shape = {
-  1: ['siblings', ['bytes']],
-  2: ['otherPath', 'bytes'],
-  3: ['otherValue', 'bytes'],
-};
-const recovery: Shape = {
-  1: ['record', 'bytes'],
-  2: ['certificate', certificate],
-  3: ['roots', [{1: ['key', 'bytes'], 2: ['record', 'bytes'], 3: ['map', mapProof]}]],
-};
-const link: Shape = {
-  1: ['record', 'bytes'],
-  2: ['finalization', certificate],
-  3: ['validators', [{1: ['participant', 'text'], 2: ['key', 'bytes']}]],
-};
-const stateProof: Shape = {
-  1: ['format', most32],
-  2: ['key', 'text'],
-  3: ['value', 'bytes'],
-  4: ['map', mapProof],
-  5: ['record', 'bytes'],
-  6: ['index', most64],
-  7: ['size', most64],
-  8: ['inclusion', ['bytes']],
-  9: ['checkpoint', 'text'],
-  10: ['epochs', [link]],
-};
-/// A proof with its related records. They stay bytes, so that the verifier can pause while it parses them.
-/// As a constant, it would keep these shapes in the script of the first visit.
-export function proofFile(): Shape {
-  return {...stateProof, 11: ['related', ['bytes']]};
-}
-const blockRecord: Shape = {
-  1: ['chainId', 'bytes'],
-  2: ['epoch', most64],
-  3: ['view', most64],
-  4: ['height', most64],
-  5: ['parent', 'bytes'],
-  6: ['time', mostTime],
-  7: ['proposer', 'text'],
-  8: ['first', most64],
-  9: ['count', most64],
-  10: ['eventsRoot', 'bytes'],
-  11: ['stateRoot', 'bytes'],
-  12: ['validators', 'bytes'],
-  13: ['nextValidators', 'bytes'],
-  14: ['rescue', 1n],
-};
-const keyRecord: Shape = {
-  2: ['kind', most64],
-  3: ['party', 'text'],
-  7: ['from', most64],
-  8: ['to', most64],
-  9: ['revoked', most64],
-};
 
 interface Validator {
   participant: string;
-  key: Uint8Array;
+  nodeKey: Uint8Array;
 }
 
 /// The root of trust: the contents of the genesis document.
@@ -93,7 +27,7 @@ export interface Genesis {
   names: Map<string, string>;  ///< the founding participants' English names, by code
   isReplay: boolean;           ///< true if the network simulates its clock, so that it is for practice only
   validators: Validator[];
-  exporters: Validator[];  ///< the keys of the offices that issue certificates, each with its participant
+  exporters: {participant: string, key: Uint8Array}[];  ///< the keys of the offices that issue certificates
 }
 
 /// A disaster recovery, in which the participants' root keys ended an epoch in place of the validators.
@@ -140,8 +74,6 @@ export class ProofError extends Error {
 }
 
 const utf8 = /* @__PURE__ */ new TextEncoder();
-/// The ways in which a genesis document can write CLOCK_REPLAY.
-const replayClock = ['replay', 'CLOCK_REPLAY', 2];
 
 function fail(link: string, why: string): never {
   throw new ProofError(link, why);
@@ -166,7 +98,7 @@ export function readGenesis(bytes: Uint8Array): Genesis {
   const participants = (genesis['participants'] ?? []) as Message[];
   const validators =
       participants.filter((one) => one['node_key'] ?? one['nodeKey'])
-          .map((one) => ({participant: String(one['code']), key: fromBase64(one['node_key'] ?? one['nodeKey'])}));
+          .map((one) => ({participant: String(one['code']), nodeKey: fromBase64(one['node_key'] ?? one['nodeKey'])}));
   const exporters = participants.flatMap(
       ({code, bodies}) =>
           ((bodies ?? []) as Message[])
@@ -177,7 +109,8 @@ export function readGenesis(bytes: Uint8Array): Genesis {
     chainId: tagged('kimberlite/v1/genesis', document),
     networkName: String(genesis['network_name'] ?? genesis['networkName']),
     names: new Map(participants.map(({code, name}) => [String(code), String(name ?? code)])),
-    isReplay: replayClock.includes(genesis['clock']),
+    // A genesis document can write an enum value in three ways.
+    isReplay: ['replay', 'CLOCK_REPLAY', Clock.replay].includes(genesis['clock']),
     validators: inOrder(validators),
     exporters,
   };
@@ -187,9 +120,9 @@ function inOrder(validators: Validator[]): Validator[] {
   return [...validators].sort((one, other) => one.participant < other.participant ? -1 : 1);
 }
 function digestOf(validators: Validator[]): Uint8Array {
-  return tagged('kimberlite/v1/validators', ...validators.flatMap(({participant, key}) => {
+  return tagged('kimberlite/v1/validators', ...validators.flatMap(({participant, nodeKey}) => {
     const code = utf8.encode(participant);
-    return [bigEndian(BigInt(code.length), 4), code, key];
+    return [bigEndian(BigInt(code.length), 4), code, nodeKey];
   }));
 }
 
@@ -197,7 +130,7 @@ function digestOf(validators: Validator[]): Uint8Array {
 export function readRecord(leaf: Uint8Array, where: string): Message {
   let record: Message;
   try {
-    record = read(leaf, {1: ['accepted', 'bytes'], 2: ['block', blockRecord]})['block'] as Message;
+    record = read(leaf, v1.LogEntry)['block'] as Message;
   } catch (error) {
     return fail(where, String(error));
   }
@@ -208,9 +141,9 @@ export function readRecord(leaf: Uint8Array, where: string): Message {
   must(
       next.length === 0 || (next.length === 32 && next.some((byte) => byte !== 0)), where,
       'the digest of the next validator set is invalid');
-  must(['epoch', 'view', 'height', 'time'].every((name) => record[name] > 0n), where, 'a number is not set');
+  must(['epoch', 'view', 'height', 'timeMs'].every((name) => record[name] > 0n), where, 'a number is not set');
   must(/^[A-Z]{2}$/.test(record['proposer']), where, 'the proposer is not a participant code');
-  must(record['first'] + record['count'] < most64, where, 'the log index is out of range');
+  must(record['firstIndex'] + record['count'] < integerMax, where, 'the log index is out of range');
   must(record['rescue'] === 0n || next.length === 32, where, 'the recovery block names no next validator set');
   return record;
 }
@@ -249,9 +182,9 @@ interface Ending {
 /// Verifies a disaster recovery: throws unless root keys validly ended the epoch with the block record `last`.
 function checkRecovery(
     genesis: Genesis, {voters, epoch, began}: Ending, votes: Message, last: Message, where: string): void {
-  const proof = read(votes['rescue'], recovery);
-  const record = readRecord(proof['record'], where);
-  const parentDigest = leafHash(proof['record']);
+  const proof = read(votes['rescue'], v1.Rescue);
+  const record = readRecord(proof['recordLeaf'], where);
+  const parentDigest = leafHash(proof['recordLeaf']);
   const before = proof['certificate'] as Message | undefined;
   // True if the validators produced the epoch's last block themselves, but the network failed before that block became
   // final.
@@ -266,13 +199,12 @@ function checkRecovery(
               equal(record['validators'], digestOf(voters)) && record['nextValidators'].length === 0,
       where, 'the parent block belongs to another epoch');
   if (!first || madeByNodes) {
+    const kind = voteKindNames[Number(before?.['kind'])] ?? '';
     must(
-        before !== undefined && (before['kind'] === 1n || before['kind'] === 3n) && before['epoch'] === BigInt(epoch) &&
+        before !== undefined && (kind === 'notarize' || kind === 'finalize') && before['epoch'] === BigInt(epoch) &&
             (madeByNodes || equal(before['block'], parentDigest)),
         where, 'the parent block has no quorum certificate');
-    if (before !== undefined)
-      checkQuorum(
-          genesis, before, before['kind'] === 1n ? 'notarize' : 'finalize', voters, voters.map(({key}) => key), where);
+    if (before !== undefined) checkQuorum(genesis, before, kind, voters, voters.map(({nodeKey}) => nodeKey), where);
   }
   const signers = votes['validators'] as bigint[];
   const roots = proof['roots'] as Message[];
@@ -280,14 +212,15 @@ function checkRecovery(
   const keys: (Uint8Array|undefined)[] = voters.map(() => undefined);
   roots.forEach((root, i) => {
     const signer = Number(signers[i]);
-    const {kind, party, from, to, revoked} = readRecordValue(root['record'], keyRecord);
-    const now = record['time'] as bigint;
-    const inForce = revoked === 0n && from <= now && (to === 0n || now < to);
+    const {kind, party, fromMs, toMs, revokedMs} = readRecordValue(root['record'], v1.KeyRecord);
+    const now = record['timeMs'] as bigint;
+    const inForce = revokedMs === 0n && fromMs <= now && (toMs === 0n || now < toMs);
     must(
-        root['key'].length === 32 && kind === 1n && party === voters[signer]?.participant && inForce, where,
-        'a key is not the root key of its participant');
-    checkMap({key: `key/${toHex(root['key'])}`, value: root['record'], map: root['map']}, record['stateRoot']);
-    keys[signer] = root['key'];
+        root['publicKey'].length === 32 && kind === BigInt(KeyKind.root) && party === voters[signer]?.participant &&
+            inForce,
+        where, 'a key is not the root key of its participant');
+    checkMap({key: `key/${toHex(root['publicKey'])}`, value: root['record'], map: root['map']}, record['stateRoot']);
+    keys[signer] = root['publicKey'];
   });
   checkQuorum(genesis, votes, 'rescue', voters, keys, where);
 }
@@ -298,14 +231,15 @@ function nextSet(
     genesis: Genesis, ending: Ending, end: Message): {validators: Validator[], size: bigint, last: Uint8Array} {
   const {voters, epoch} = ending;
   const where = `epochs[${epoch - 1}]`;
-  const record = readRecord(end['record'], where);
+  const record = readRecord(end['recordLeaf'], where);
   must(equal(record['chainId'], genesis.chainId), where, 'the block belongs to another network');
   must(record['epoch'] === BigInt(epoch), where, 'the block belongs to another epoch');
   must(equal(record['validators'], digestOf(voters)), where, 'the block names another validator set');
   must(record['nextValidators'].length === 32, where, 'the block does not end its epoch');
   const votes = end['finalization'] as Message | undefined;
-  const last = leafHash(end['record']);
-  if (votes === undefined || votes['kind'] !== 3n || votes['epoch'] !== BigInt(epoch) || !equal(votes['block'], last))
+  const last = leafHash(end['recordLeaf']);
+  if (votes === undefined || Number(votes['kind']) !== VoteKind.finalize || votes['epoch'] !== BigInt(epoch) ||
+      !equal(votes['block'], last))
     return fail(where, 'the block has no finalization');
   must(
       record['rescue'] === 0n || votes['rescue'].length > 0, where,
@@ -313,15 +247,15 @@ function nextSet(
   if (votes['rescue'].length > 0)
     checkRecovery(genesis, ending, votes, record, where);
   else
-    checkQuorum(genesis, votes, 'finalize', voters, voters.map(({key}) => key), where);
+    checkQuorum(genesis, votes, 'finalize', voters, voters.map(({nodeKey}) => nodeKey), where);
   const validators = inOrder(end['validators'] as Validator[]);
   const distinct = (values: string[]) => new Set(values).size === values.length;
   must(
       validators.length > 0 && distinct(validators.map((one) => one.participant)) &&
-          distinct(validators.map((one) => toHex(one.key))) && validators.every((one) => one.key.length === 32) &&
-          equal(digestOf(validators), record['nextValidators']),
+          distinct(validators.map((one) => toHex(one.nodeKey))) &&
+          validators.every((one) => one.nodeKey.length === 32) && equal(digestOf(validators), record['nextValidators']),
       where, 'the next validators do not match the digest in the block');
-  return {validators, size: record['first'] + record['count'] + 1n, last};
+  return {validators, size: record['firstIndex'] + record['count'] + 1n, last};
 }
 
 /// Returns the signers and the time of the disaster recovery that ended an epoch. The epoch transition `end` must
@@ -329,7 +263,7 @@ function nextSet(
 function recoveryOf(end: Message, voters: Validator[]): Recovery {
   const signers =
       (end['finalization']['validators'] as bigint[]).map((index) => voters[Number(index)]?.participant ?? '');
-  return {time: Number(readRecord(end['record'], 'epochs')['time']), signers};
+  return {time: Number(readRecord(end['recordLeaf'], 'epochs')['timeMs']), signers};
 }
 
 /// Verifies the links from the first epoch on. `sets` has the validators of each epoch, so one more than `ends`.
@@ -389,7 +323,7 @@ export function validatorsNote(note: string, genesis: Genesis, validators: Valid
   const own = [...new Set(lines)].filter((line) => {
     const [, name, encoded = ''] = line.split(' ');
     const bytes = name === genesis.networkName && fromBase64(encoded);
-    return bytes && validators.some(({key}) => namesKey(bytes, genesis, key));
+    return bytes && validators.some(({nodeKey}) => namesKey(bytes, genesis, nodeKey));
   });
   return note.slice(0, first) + own.map((line) => `${line}\n`).join('');
 }
@@ -411,7 +345,7 @@ function readCheckpoint(
     must(dash === '—' && name === origin && more.length === 0, where, 'a signature line is malformed');
     const bytes = fromBase64(encoded);
     const signer = validators.find(
-        ({key}) => namesKey(bytes, genesis, key) && verifySignature(key, utf8.encode(text), bytes.slice(4)));
+        ({nodeKey: key}) => namesKey(bytes, genesis, key) && verifySignature(key, utf8.encode(text), bytes.slice(4)));
     return signer?.participant ?? fail(where, 'a signature does not match any validator');
   });
   must(
@@ -424,7 +358,7 @@ function readCheckpoint(
 
 /// Verifies a node's responses to /checkpoint and /epochs, and ignores outside signatures. Throws like checkProof().
 export function readSignedLog(note: string, epochChain: Uint8Array, genesis: Genesis): SignedLog {
-  const {sets, ends} = checkEpochs(read(epochChain, {1: ['links', [link]]})['links'], genesis);
+  const {sets, ends} = checkEpochs(read(epochChain, v1.EpochChain)['links'], genesis);
   const size = BigInt(/^.*\n(\d{1,19})\n/.exec(note)?.[1] ?? fail('checkpoint', 'the text is not a checkpoint'));
   const epoch = ends.filter((end) => end.size < size).length + 1;
   const validators = sets[epoch - 1] ?? [];
@@ -440,10 +374,10 @@ const mapNode = (left: Uint8Array, right: Uint8Array) =>
 /// Throws ProofError unless the field `map` of `proof` proves its `key` and `value` against the state root.
 export function checkMap(proof: Message, stateRoot: Uint8Array, isStored = proof['value'].length > 0): void {
   const where = 'map';
-  const map = (proof['map'] ?? {siblings: [], otherPath: new Uint8Array(), otherValue: new Uint8Array()}) as Message;
+  const map: Message = proof['map'] ?? read(new Uint8Array(), v1.MapProof);
   const siblings = map['siblings'] as Uint8Array[];
-  const other = map['otherPath'] as Uint8Array;
-  const otherValue = map['otherValue'] as Uint8Array;
+  const other = map['otherLeafPath'] as Uint8Array;
+  const otherValue = map['otherLeafValueDigest'] as Uint8Array;
   const path = sha256(utf8.encode(proof['key']));
   const bit = (of: Uint8Array, depth: number) => ((of[depth >> 3] ?? 0) >> (7 - depth % 8)) & 1;
   must(
@@ -475,25 +409,27 @@ export function checkMap(proof: Message, stateRoot: Uint8Array, isStored = proof
 
 /// Verifies a proof file and returns the proven value. Throws an error that names the step that failed.
 export function checkProof(file: Uint8Array, genesis: Genesis): Proven {
-  return checkStateProof(read(file, stateProof), genesis);
+  const proof = read(file, v1.StateProof);
+  must(proof['related'].length === 0, 'file', 'the proof has related records');
+  return checkStateProof(proof, genesis);
 }
 
-/// Like checkProof(), for a message that was read with the shape `proofFile`. Ignores its related records.
+/// Like checkProof(), for a message that was read with the shape `StateProof`. Ignores its related records.
 export function checkStateProof(proof: Message, genesis: Genesis): Proven {
   must(
-      proof['format'] === 1n && proof['key'] !== '' && proof['record'].length > 0 && proof['checkpoint'] !== '', 'file',
-      'a required field is missing');
+      proof['format'] === 1n && proof['key'] !== '' && proof['recordLeaf'].length > 0 && proof['checkpoint'] !== '',
+      'file', 'a required field is missing');
   const {sets, ends, recoveries} = checkEpochs(proof['epochs'], genesis);
   const voters = sets[ends.length] ?? [];
-  must(ends.every(({size}) => size < proof['size']), 'epochs', 'an epoch ends after the checkpoint');
-  const {root, signers} = readCheckpoint(proof['checkpoint'], genesis, voters, proof['size']);
+  must(ends.every(({size}) => size < proof['logSize']), 'epochs', 'an epoch ends after the checkpoint');
+  const {root, signers} = readCheckpoint(proof['checkpoint'], genesis, voters, proof['logSize']);
   must(
-      equal(rootOf(proof['record'], proof['index'], proof['size'], proof['inclusion']), root), 'inclusion',
+      equal(rootOf(proof['recordLeaf'], proof['recordIndex'], proof['logSize'], proof['inclusion']), root), 'inclusion',
       'the block does not match the root hash of the checkpoint');
-  const record = readRecord(proof['record'], 'record');
+  const record = readRecord(proof['recordLeaf'], 'record');
   must(
-      equal(record['chainId'], genesis.chainId) && record['first'] + record['count'] === proof['index'], 'record',
-      'the block belongs to another network or log position');
+      equal(record['chainId'], genesis.chainId) && record['firstIndex'] + record['count'] === proof['recordIndex'],
+      'record', 'the block belongs to another network or log position');
   const own = sets[Number(record['epoch']) - 1];
   must(
       own !== undefined && equal(record['validators'], digestOf(own)), 'record',
@@ -504,10 +440,10 @@ export function checkStateProof(proof: Message, genesis: Genesis): Proven {
     key: proof['key'],
     value: value.length > 0 ? value : undefined,
     stateRoot: record['stateRoot'],
-    log: {size: proof['size'], root, epoch: sets.length, ends},
-    blockEnd: proof['index'] + 1n,
+    log: {size: proof['logSize'], root, epoch: sets.length, ends},
+    blockEnd: proof['recordIndex'] + 1n,
     height: record['height'],
-    time: Number(record['time']),
+    time: Number(record['timeMs']),
     signers,
     needed: weakQuorum(voters.length),
     recoveries,

@@ -5,14 +5,16 @@ import {Writer} from './wire';
 
 /// A field's type: an integer (given by its maximum), text, bytes or a nested message. Brackets mark a repeated field.
 type Kind = bigint|'text'|'bytes'|Shape;
-export type Shape = {
-  [number: number]: [string, Kind|[Kind]]
+/// A message's fields by their numbers, as in generated/shapes. `since` is the rules version that added a field.
+export type Shape<Name extends string = string> = {
+  [number: number]: [name: Name, kind: Kind|[Kind], since?: number]
 };
 // eslint-disable-next-line
 export type Message = {
   [name: string]: any
 };
 
+export const integerMax = 0xffff_ffff_ffff_ffffn;
 const tagMax = 2n ** 32n - 1n;
 /// The bits that a varint of ten bytes, the longest, can hold.
 const varintBitsMax = 70n;
@@ -61,7 +63,7 @@ function bounded(value: bigint, most: bigint): bigint {
 }
 
 function single(bytes: Bytes, kind: Kind, skipsUnknown: boolean): unknown {
-  if (typeof kind === 'bigint') return bounded(bytes.number(), kind);
+  if (typeof kind === 'bigint') return bounded(bytes.number(), skipsUnknown ? integerMax : kind);
   const block = bytes.block();
   if (kind === 'bytes') return block;
   return kind === 'text' ? utf8.decode(block) : readMessage(block, kind, skipsUnknown);
@@ -73,9 +75,18 @@ export function read(all: Uint8Array, shape: Shape): Message {
 }
 
 /// Like read(), but skips the fields that `shape` lacks, because ledger records may have fields from newer releases.
-/// Use it only for a value whose bytes a proof authenticates.
+/// It also accepts negative numbers and unknown enum values. Use it only for a value whose bytes a proof authenticates.
 export function readRecordValue(all: Uint8Array, shape: Shape): Message {
   return readMessage(all, shape, true);
+}
+
+/// Returns the shape of some of a message's fields. `parts` adds single message fields, each with its own shape.
+export function select<Name extends string, Chosen extends Name, Part extends Name>(
+    shape: Shape<Name>, names: readonly Chosen[], parts?: Record<Part, Shape>): Shape {
+  return Object.fromEntries(Object.entries(shape).flatMap(([number, [name, kind]]) => {
+    const chosen = names.includes(name as Chosen) ? kind : parts?.[name as Part];
+    return chosen ? [[number, [name, chosen]]] : [];
+  }));
 }
 
 /// Returns the message with the result of `change` in place of a text, bytes or message field. Throws if it has none.
@@ -114,7 +125,7 @@ function readMessage(all: Uint8Array, shape: Shape, skipsUnknown: boolean): Mess
     if (packed) {
       const values = new Bytes(bytes.block());
       if (values.done) throw new Error(`${name} is empty`);
-      while (!values.done) message[name].push(bounded(values.number(), one));
+      while (!values.done) message[name].push(single(values, one, skipsUnknown));
       continue;
     }
     const value = single(bytes, one, skipsUnknown) as {length?: number};

@@ -1,23 +1,17 @@
 // Finds the concerns that measures, import bans and closed areas cause, in the proven records of a file. Every function
 // may throw `unavailable`. It reads the same records in the same order as node/facts/concerns/, because a file has
 // no others.
-import {AssessedRecords, concern, isChecked, isConfirmed, isUnshipped, originNames, Origins, originsOf, ProvenConcern, unavailable} from './assessed_records';
-import {isSameArea, MinedGoods, minesBehind, productionBasis} from './mines';
-import {Message} from './reader';
+import {Basis, MeasureKind} from 'generated/enums';
+import {Since} from 'generated/rules';
 
-/// The values of the enum MeasureKind.
-const embargoKinds = [1];
-const tradeBarKinds = [1, 2, 3, 4];
-const partialExportKinds = [6];
-const dayMs = 86_400_000;
-/// The first rules version with import bans, closed areas, mergers and partial exports.
-const restrictionsVersion = 2;
-/// The first rules version in which a ban can cover exports and goods of unknown origin.
-const originSetsVersion = 4;
-/// The first rules version in which a ban spares a trader's receipt whose goods are already in use.
-const backdatedBansVersion = 5;
-/// The first rules version in which a closure bars the goods of its notes, however the area is spelled.
-const notedClosuresVersion = 5;
+import {AssessedRecords, concern, isChecked, isConfirmed, isUnshipped, originNames, Origins, originsOf, ProvenConcern, unavailable} from './assessed_records';
+import {isSameArea, MinedGoods, minesBehind} from './mines';
+import {Message} from './reader';
+import {dayMs} from './wire';
+
+const embargoKinds = [MeasureKind.embargoOrigin];
+const tradeBarKinds = [...embargoKinds, MeasureKind.suspension, MeasureKind.removal, MeasureKind.selfSuspension];
+const partialExportKinds = [MeasureKind.partialExport];
 /// The most records that the search for unlisted origins reads for one certificate.
 const mixedSourcesMax = 512;
 
@@ -80,7 +74,7 @@ export class Restrictions {
     this.ofClosedDays(certificate, mines);
     if (!isRestricted || this.found.some(({code, source}) => code === 'trade_barred' && !source)) return;
     const areas = [...new Set(mines.map(({area}) => area))];
-    if (!isUnshipped(certificate) || this.version < notedClosuresVersion)
+    if (!isUnshipped(certificate) || this.version < Since.closuresFollowNotes)
       this.ofAreas(exporter, areas.filter((area) => isUnshipped(certificate) || !isSameArea(exporter, area, zone)));
     else if (this.closuresOf(this.actingFor(exporter), areas).length > 0)
       this.found.push(concern('trade_barred', 'stop', '', 0, {reason: 'ZONE_NOT_ALLOWED'}));
@@ -94,7 +88,7 @@ export class Restrictions {
 
   /// Follows the sources of unknown origin, or all, and tests the origins that the certificate does not list.
   ofUnlistedOrigins(certificate: Message, followsAll: boolean): void {
-    const sourcesOf = ({sources = []}: Message) => (sources as Message[]).map(({name}) => name as string);
+    const sourcesOf = ({sources = []}: Message) => (sources as Message[]).map(({number}) => number as string);
     const names = new Set(sourcesOf(certificate));
     const tested = new Set(originNames(originsOf(certificate)));
     let visited = 0;
@@ -165,7 +159,7 @@ export class Restrictions {
   /// Finds goods that were mined or shipped on a day throughout which their area was closed.
   private ofClosedDays({basis, exporter, zone, shipDay, shippedMs}: Message, mines: MinedGoods[]): void {
     const areas: string[] = [shippedMs === 0 ? '' : zone, ...mines.map(({area}) => area)];
-    if (basis !== productionBasis || !areas.some(Boolean)) return;
+    if (basis !== Basis.production || !areas.some(Boolean)) return;
     const closures: Message[] = this.records.find('closed-areas', exporter)?.['closures'] ?? [];
     const covers = ({fromMs, toMs}: Message, day: number) =>
         fromMs <= day * dayMs && (toMs === 0 || toMs >= (day + 1) * dayMs);
@@ -200,7 +194,7 @@ export class Restrictions {
   /// Returns the participant into which `code` has merged, or else `code`. The limit on reading ends a forged cycle.
   private actingFor(code: string): string {
     let current = code;
-    while (this.version >= restrictionsVersion) {
+    while (this.version >= Since.mergers) {
       const successor = this.records.find('participant', current)?.['successor'];
       if (!successor) break;
       current = successor;
@@ -220,7 +214,7 @@ export class Restrictions {
   private canExcept({shipDay, shippedMs}: Message, ban: Message): boolean {
     const dayStartMs = shipDay * dayMs;
     const mayPredate = shipDay !== 0 && dayStartMs + dayMs <= shippedMs && dayStartMs < ban['fromMs'];
-    return !!ban['allowsExceptions'] || (mayPredate && this.version >= backdatedBansVersion);
+    return !!ban['allowsExceptions'] || (mayPredate && this.version >= Since.bansStateTheirStart);
   }
 
   /// Returns a ban that allows the goods no exception, or else the first ban on them.
@@ -237,8 +231,8 @@ export class Restrictions {
 
   /// Returns the importer's ban that keeps an office from confirming goods of these origins.
   private ban(certificate: Message, {known, hasUnknown}: Origins): Message|undefined {
-    if (isChecked(certificate) || this.version < restrictionsVersion) return undefined;
-    if (this.version >= backdatedBansVersion && usedCenticarats(certificate) > 0) return undefined;
+    if (isChecked(certificate) || this.version < Since.importBans) return undefined;
+    if (this.version >= Since.bansStateTheirStart && usedCenticarats(certificate) > 0) return undefined;
     const {shippedMs, hsLines, exporter, exceptedBans} = certificate;
     const importer = this.actingFor(certificate['importer']);
     const firstBanOn = (territories: string[]) => {
@@ -252,7 +246,7 @@ export class Restrictions {
       return undefined;
     };
     const onOrigin = firstBanOn(known);
-    if (onOrigin || this.version < originSetsVersion) return onOrigin;
+    if (onOrigin || this.version < Since.originSets) return onOrigin;
     const onExporter = firstBanOn([exporter]);
     if (onExporter?.['coversExports']) return onExporter;
     return hasUnknown ? firstBanOn(this.records.find('unknown-origin-bans', importer)?.['origins'] ?? []) : undefined;
@@ -267,9 +261,9 @@ export class Restrictions {
     if (this.measureOn(importer, tradeBarKinds)) return 'IMPORTER_EMBARGOED';
     if (originsOf(certificate).known.some((origin) => this.measureOn(origin, embargoKinds))) return 'ORIGIN_EMBARGOED';
     const {basis, zone} = certificate;
-    if (basis !== productionBasis || this.version < restrictionsVersion) return '';
+    if (basis !== Basis.production || this.version < Since.closedAreas) return '';
     const isNamed = (name: string) =>
-        this.version < notedClosuresVersion ? name === zone : isSameArea(exporter, name, zone);
+        this.version < Since.closuresFollowNotes ? name === zone : isSameArea(exporter, name, zone);
     if (this.closures(exporter).some((closure) => !zone || isNamed(closure['zone']))) return 'ZONE_NOT_ALLOWED';
     const limit = this.measureOn(exporter, partialExportKinds);
     return limit && !limit['zones'].includes(zone) ? 'ZONE_NOT_ALLOWED' : '';

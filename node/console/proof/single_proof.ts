@@ -1,11 +1,13 @@
 // Verifies the file that proves one record, or its absence. A test compares the results with "kimberlite verify".
+import {Since} from 'generated/rules';
+import * as v1 from 'generated/shapes';
+
 import {isCertificateId} from './assessed_records';
 import {Step} from './chain';
 import {assessCertificate} from './concerns';
 import {readCertificate} from './custody_records';
-import {Genesis, proofFile, Proven, readRecord} from './proof';
-import {Message, read, readRecordValue} from './reader';
-import {integer} from './record_shapes';
+import {Genesis, Proven, readRecord} from './proof';
+import {Message, read, readRecordValue, select} from './reader';
 import {rejectingAs, Rejection} from './rejection';
 import {equal} from './sha2';
 import {checkRecords, checkSubject, describeFile, VerifiedFile} from './verified_file';
@@ -28,8 +30,6 @@ export interface VerifiedProof extends VerifiedFile {
   caveat: Caveat|undefined;
 }
 
-/// The first rules version in which leading zeros do not make another number.
-const spellingsVersion = 5;
 const usualDigits = 7;
 
 /// Returns a caveat if a certificate in this state covers neither a shipment nor an import, and no concern says so.
@@ -52,7 +52,7 @@ function caveatOfAbsence(key: string, {document}: Genesis): Caveat {
       ({digits}:
            Message) => [prefix, serial.replace(/^0+/, '').padStart(Number(digits) || usualDigits, '0'), ...importer]
                            .join('-');
-  const hasSpellings = isCertificateId(id) && Number(document['rules']) >= spellingsVersion;
+  const hasSpellings = isCertificateId(id) && Number(document['rules']) >= Since.digitsAsPrinted;
   const other = hasSpellings && holders.map(spelling).find((one) => one !== id);
   if (other) return {kind: 'other_spelling', detail: other};
   if (kind === 'recordings') return {kind: 'not_recorded', detail: id};
@@ -71,7 +71,7 @@ function caveatOf({key, value}: Proven, certificate: Step|undefined, genesis: Ge
   if (state === 'arrived') return {kind: 'arrived'};
   const caveat = caveatOfState(state);
   if (caveat) return caveat;
-  const {revision} = readRecordValue(value, {56: ['revision', integer]});
+  const {revision} = readRecordValue(value, select(v1.CertificateRecord, ['revision']));
   return revision > 1n && !printedNumber ? {kind: 'amended', detail: String(revision)} : undefined;
 }
 
@@ -83,8 +83,8 @@ function certificateIn({key, value}: Proven): Step|undefined {
 
 /// Verifies a proof against the genesis document that the reader trusts. Throws Rejection, also if there is none.
 export async function verifySingleProof(file: Uint8Array, genesis: Genesis|undefined): Promise<VerifiedProof> {
-  const message = rejectingAs('damaged', () => read(file, proofFile()));
-  const {chainId} = rejectingAs('damaged', () => readRecord(message['record'], 'record'));
+  const message = rejectingAs('damaged', () => read(file, v1.StateProof));
+  const {chainId} = rejectingAs('damaged', () => readRecord(message['recordLeaf'], 'record'));
   if (!genesis) throw new Rejection('needs_genesis', 'a proof has no genesis document');
   if (!equal(chainId, genesis.chainId)) throw new Rejection('other_network', 'the block has another chain id');
   const proven = checkSubject(message, genesis);

@@ -1,10 +1,12 @@
 // What the verification of a single proof and that of an evidence file have in common.
+import * as v1 from 'generated/shapes';
+
 import {Step} from './chain';
 import {ProvenAssessment} from './concerns';
 import {compareAsBytes} from './custody';
 import {hasPrice} from './custody_records';
-import {checkMap, checkStateProof, Genesis, mapProof, ProofError, Proven, Recovery, SignedLog} from './proof';
-import {Message, read, Shape} from './reader';
+import {checkMap, checkStateProof, Genesis, ProofError, Proven, Recovery, SignedLog} from './proof';
+import {Message, read} from './reader';
 import {rejectingAs, Rejection} from './rejection';
 import {toHex} from './wire';
 
@@ -37,12 +39,6 @@ const recordsMax = 20_000;
 /// The longest time that the verifier works before it lets the browser draw and handle input.
 const sliceMs = 40;
 
-const provenRecord: Shape = {
-  1: ['key', 'text'],
-  2: ['value', 'bytes'],
-  3: ['map', mapProof],
-};
-
 /// Like checkStateProof(), but throws Rejection.
 export function checkSubject(proof: Message, genesis: Genesis): Proven {
   try {
@@ -61,7 +57,7 @@ export async function checkRecords(
   let previous = '';
   let sliceEnd = performance.now() + sliceMs;
   for (const [done, bytes] of records.entries()) {
-    const record = rejectingAs('damaged', () => read(bytes, provenRecord));
+    const record = rejectingAs('damaged', () => read(bytes, v1.ProvenRecord));
     const {key, value, map} = record;
     if (map === undefined) throw new Rejection('damaged', `${key} has no proof`);
     rejectingAs('altered', () => checkMap(record, stateRoot), key);

@@ -1,5 +1,6 @@
 // Encodes events and envelopes in the canonical protobuf form that is signed, using the schema from /v1/schema. The
 // format is specified in proto/README.md.
+import {AnyField, EnvelopeField, EventField, SignedEnvelopeField} from 'generated/enums';
 
 export type Json = string|number|boolean|null|Json[]|{[key: string]: Json};
 export type Fields = {
@@ -64,7 +65,7 @@ export interface Schema {
   messages: Record<string, Field[]>;
 }
 
-const dayMs = 86_400_000;
+export const dayMs = 86_400_000;
 const text = new TextEncoder();
 
 /// Writes a protobuf message field by field. The caller must write the fields in ascending order.
@@ -162,17 +163,14 @@ export function encode(schema: Schema, message: string, fields: Fields): Uint8Ar
   return writer.done();
 }
 
-/// The number of the Event message's catch-all field, which wraps event types that have no field of their own.
-export const otherField = 15;
-
 /// Encodes an event. `action` holds its name, such as "cert.ship", and the other keys are its fields.
 export function encodeEvent(schema: Schema, event: Fields): Uint8Array {
   const kind = schema.events.find((one) => one.name === event['action']);
   if (!kind) throw new Error(`this node knows no event ${event['action']}`);
   const content = encode(schema, kind.message, event);
   if (kind.field !== undefined) return new Writer().block(kind.field, content).done();
-  const packed = new Writer().value(1, kind.type_url ?? '').value(2, content).done();
-  return new Writer().block(otherField, packed).done();
+  const packed = new Writer().value(AnyField.typeUrl, kind.type_url ?? '').value(AnyField.value, content).done();
+  return new Writer().block(EventField.other, packed).done();
 }
 
 /// The payload of an envelope, which is the data that gets signed.
@@ -185,13 +183,15 @@ export interface Envelope {
 }
 
 export function encodeEnvelope(schema: Schema, envelope: Envelope): Uint8Array {
-  const writer = new Writer().value(1, fromHex(envelope.chainId)).value(2, envelope.participant);
-  writer.number(3, BigInt(envelope.notAfterMs)).value(4, envelope.nonce);
-  for (const event of envelope.events) writer.block(5, encodeEvent(schema, event));
+  const writer = new Writer().value(EnvelopeField.chainId, fromHex(envelope.chainId));
+  writer.value(EnvelopeField.participant, envelope.participant);
+  writer.number(EnvelopeField.notAfterMs, BigInt(envelope.notAfterMs)).value(EnvelopeField.nonce, envelope.nonce);
+  for (const event of envelope.events) writer.block(EnvelopeField.events, encodeEvent(schema, event));
   return writer.done();
 }
 
 /// Encodes a payload with its public key and signature. Signed envelopes and access tokens share this format.
 export function encodeSigned(payload: Uint8Array, publicKey: Uint8Array, signature: Uint8Array): Uint8Array {
-  return new Writer().value(1, payload).value(2, publicKey).value(3, signature).done();
+  const writer = new Writer().value(SignedEnvelopeField.payload, payload);
+  return writer.value(SignedEnvelopeField.publicKey, publicKey).value(SignedEnvelopeField.signature, signature).done();
 }

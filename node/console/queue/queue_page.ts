@@ -1,6 +1,6 @@
 // The work queue: its heading, the alert for new discrepancies, the tabs, and a summary of finished work.
 import {loadCompanyNames} from '../api/company_names';
-import {Ledger, Refusal, Row, tablePage} from '../api/ledger';
+import {Ledger, Row, tablePage, unlessForbidden} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {isOwnOfficer} from '../api/office';
 import {namesByCode} from '../api/participant_names';
@@ -9,6 +9,7 @@ import {loadConcerns} from '../concerns/load';
 import {showPendingCount} from '../frame/navigation';
 import {certificatesPage} from '../frame/search';
 import {Key} from '../keys/keys';
+import {dayMs} from '../proof/wire';
 import {writeOffFormPage} from '../records/write_offs';
 import {Draft, dropDraft} from '../signing/drafts';
 import {openDraft} from '../signing/event_workflow';
@@ -30,7 +31,6 @@ import {replaceKeepingFocus, TaskList} from './task_list';
 import {certificatesIn, discrepancyTask, Names, Task, tasksOf} from './tasks';
 import {countOf, loadWork, pendingCount, withDuties, Work} from './work';
 
-const dayMs = 86_400_000;
 /// The private records are not in the ledger's log, so a visible page requests them at this interval.
 const pollIntervalMs = 15_000;
 /// An open discrepancy has an alert for this many days after it was reported.
@@ -38,15 +38,8 @@ const newDiscrepancyDays = 7;
 /// More new discrepancies than this share one alert.
 const alertsMax = 2;
 
-/// Turns a NOT_A_PARTICIPANT error into null, so that the section is omitted, and rethrows other errors. An applicant
-/// for membership may read its duties, but not the other sections of this page.
-function omitIfForbidden(error: unknown): null {
-  if (error instanceof Refusal && error.reason === 'NOT_A_PARTICIPANT') return null;
-  throw error;
-}
-
 /// Renders links to what the participant has issued and received since yesterday, and to recent signatures by its root
-/// key, which should normally stay locked away.
+/// key, which should normally stay locked away. An applicant for membership may read none of these.
 async function recentWork(ledger: Ledger, {party, kind}: Key): Promise<Child> {
   if (kind === 'observer') return null;
   const yesterday = new Date(Date.parse(ledger.status.ledger_time) - dayMs).toISOString().slice(0, 10);
@@ -63,7 +56,7 @@ async function recentWork(ledger: Ledger, {party, kind}: Key): Promise<Child> {
   return Promise.all([
     total('yesterday_issued', {exporter: party, 'issued.from': yesterday}, 'weight_centicarats'),
     total('yesterday_received', {importer: party, 'received.from': yesterday}, 'received_centicarats'), rootKeyUses()
-  ].map((section) => section.catch(omitIfForbidden)));
+  ].map(unlessForbidden));
 }
 
 function headActions({kind, exporting, importing}: Key, hasPaperPartners: boolean): Child {

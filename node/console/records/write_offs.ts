@@ -1,4 +1,6 @@
 // Who may enter a write-off, and how one appears on a page. The rows are those of the table `written_off`.
+import {EventSince} from 'generated/rules';
+
 import {forEachConcurrently} from '../api/batches';
 import {correctionPage} from '../api/corrections';
 import {Ledger, Row, unlessRefused} from '../api/ledger';
@@ -21,7 +23,7 @@ const shownSourcesMax = 2;
 /// A lot's page lists this many write-offs, each of which takes a request, and links to the others.
 const lotWriteOffsMax = 25;
 
-export const hasWriteOffs = (ledger: Ledger) => ledger.supports({since: 5});
+export const hasWriteOffs = (ledger: Ledger) => ledger.supports({since: EventSince.stockWriteOff});
 export const mayWriteOff = (ledger: Ledger) => hasWriteOffs(ledger) && ledger.key?.kind === 'body';
 
 export function originsOfRow(row: Row, {participants}: Names): string {

@@ -1,4 +1,6 @@
 // The content of the review before a correction is proposed or countersigned.
+import {Since} from 'generated/rules';
+
 import {Side} from '../api/company_names';
 import {Change, Correction} from '../api/corrections';
 import {Ledger} from '../api/ledger';
@@ -23,14 +25,15 @@ export function mayCorrect({action, correction_cause: cause}: Fields): boolean {
 
 /// Says what cannot be corrected after a routine event, if the network's rules have no corrections.
 export function uncorrectableNote(ledger: Ledger, event: string): Child {
-  const text = ledger.supports({since: 5}) ? undefined : optionalText(`uncorrectable_${event.replace('.', '_')}`);
+  const text = ledger.supports({since: Since.corrections}) ? undefined :
+                                                             optionalText(`uncorrectable_${event.replace('.', '_')}`);
   return text && [' ', text];
 }
 
 /// Renders the destination and the traders that a shipment makes final, if the network's rules have no corrections.
 /// Throws Refusal.
 export async function finalPartiesCard(ledger: Ledger, event: Fields): Promise<Child> {
-  if (event['action'] !== 'cert.ship' || ledger.supports({since: 5})) return null;
+  if (event['action'] !== 'cert.ship' || ledger.supports({since: Since.corrections})) return null;
   const number = String(event['number']);
   const [[certificate], names] = await Promise.all([ledger.query('certificates', {number}), loadNames(ledger, number)]);
   if (!certificate) return null;

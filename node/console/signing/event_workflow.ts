@@ -1,6 +1,7 @@
 // The workflow from a form to a signed event: the user fills in the form, checks the review, and signs.
+import {ParameterDefault} from 'generated/rules';
+
 import {Ledger} from '../api/ledger';
-import {parameterDefaults} from '../api/parameter_defaults';
 import {publicationOffer} from '../documents/reports';
 import {eventForm, EventForm, Presets} from '../forms/event_form';
 import {afterPriceWarning} from '../forms/price_warning';
@@ -108,7 +109,7 @@ export async function propose(
 async function earliestClosingTime(ledger: Ledger): Promise<string> {
   const hourMs = 3_600_000;
   const [parameters] = await ledger.query('parameters_now');
-  const days = Number(parameters?.['objection_days'] ?? parameterDefaults.objection_days);
+  const days = Number(parameters?.['objection_days'] ?? ParameterDefault.objectionDays);
   return new Date(Date.parse(ledger.status.ledger_time) + (days * 24 + 1) * hourMs).toISOString();
 }
 

@@ -7,8 +7,7 @@ import {fromBase64Url, toBase64Url} from '../checking/qr_payload';
 import {inDatabase} from '../keys/database';
 import {Box, decrypt, encrypt} from '../keys/encrypted';
 import {decodeEvent} from '../proof/decode';
-import {envelopeIdOf, envelopeShape, signedShape} from '../proof/envelope';
-import {read} from '../proof/reader';
+import {envelopeIdOf, envelopeIn} from '../proof/envelope';
 import {Fields, fromHex, Schema} from '../proof/wire';
 
 import {FollowUp} from './follow_up';
@@ -51,7 +50,7 @@ export function entryOf(envelope: Uint8Array, {action, number, id}: Fields): Ent
 
 /// Returns the entry's first event, as it was signed.
 export function firstEventOf(schema: Schema, {envelope}: Entry): Fields {
-  return decodeEvent(schema, read(read(envelope, signedShape)['payload'], envelopeShape)['events'][0]);
+  return decodeEvent(schema, envelopeIn(envelope)['events'][0]);
 }
 
 /// Stores the signature or replaces its earlier copy. Returns false if it could be kept only in memory.

@@ -3,6 +3,7 @@ import {concernsColumn, concernSummary} from '../concerns/chips';
 import {Assessments, loadConcerns} from '../concerns/load';
 import {decimalText} from '../issuing/controls';
 import {blockedTag, caratsLeft, declarationOf, isBlocked, isStopped, Lot, lotName, StockFilter, StockSummary, StockTotals} from '../issuing/stock';
+import {dayMs} from '../proof/wire';
 import {hasWriteOffs, mayWriteOff, originsOfRow, writeOffFormPage} from '../records/write_offs';
 import {downloadButton, saveCsv} from '../tables/table_view';
 import {Child, h, replace} from '../ui/dom';
@@ -16,7 +17,6 @@ import {filterList, isFiltered, moreButton, originNotice, pageRows, StockInput, 
 
 /// The most lots that can be selected, because their names go into the address of the form.
 const selectedMax = 100;
-const dayMs = 86_400_000;
 
 /// The pages of one filter's lots that are loaded.
 export interface Listing {

@@ -1,7 +1,7 @@
 // Loads a trader's shipments, applications and purchases, counts what the trader has to do, and polls for changes.
 import {forEachConcurrently} from '../api/batches';
 import {OpenState, openStates} from '../api/bounded_queries';
-import {Ledger, Query, responseRowsMax, Row, unlessRefused} from '../api/ledger';
+import {Ledger, Query, responseRowsMax, Row, unlessRefused, wasBehind} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {Application, applications, isOwnTrader, Remark, remarks} from '../api/office';
 import {optional} from '../api/optional_data';
@@ -212,7 +212,7 @@ export async function pollForTrader(ledger: Ledger, signal: AbortSignal, changed
       JSON.stringify([ledger.status.log_size, await officeRecords(ledger).catch(() => 'failed')]);
   let shown = await version();
   const poll = async () => {
-    if (ledger.wasBehind || isIncomplete()) shown = '';
+    if (wasBehind(ledger) || isIncomplete()) shown = '';
     await catchUp(ledger);
     const current = await version();
     if (current === shown || signal.aborted) return;

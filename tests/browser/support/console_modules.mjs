@@ -1,12 +1,16 @@
 // Loads the console's TypeScript modules into a test.
 import {execFileSync} from 'node:child_process';
 
+/// The option that lets esbuild find the modules that the build generated.
+export const generatedAlias =
+    `--alias:generated=${process.env.CONSOLE_GENERATED ?? './build/release/console/generated'}`;
+
 /// Bundles the modules at `paths` below node/console, such as "formats/csv", and returns all their exports. `appended`
 /// is code that runs at the end of the bundle, where it can reach the modules' private names.
 export function importConsole(paths, appended = '') {
   const input = paths.map((path) => `export * from './node/console/${path}';`).join('\n');
-  const bundle =
-      execFileSync('esbuild', ['--bundle', '--format=esm', '--target=es2021', '--log-level=warning'], {input});
+  const bundle = execFileSync(
+      'esbuild', ['--bundle', generatedAlias, '--format=esm', '--target=es2021', '--log-level=warning'], {input});
   const source = `${bundle}${appended}\n//# sourceURL=console-bundle.mjs`;
   return import(`data:text/javascript;base64,${Buffer.from(source).toString('base64')}`);
 }
