@@ -3,14 +3,18 @@
 #include <absl/strings/str_cat.h>
 
 #include <algorithm>
+#include <boost/json.hpp>
 #include <cstdint>
 #include <ranges>
 #include <string>
 
+#include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/facts/importer_report.h"
 #include "node/facts/stock_lot.h"
+#include "node/facts/stock_statements.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/ship.h"
 #include "node/ledger/lookups/tolerance.h"
@@ -73,6 +77,16 @@ RowBatch& add_report_findings(RowBatch& row, const Message& record) {
                               limits(&Findings::confirmed), "}"));
 }
 
+RowBatch& add_stock_statement(RowBatch& row, const Message& note) {
+  return row.add(facts::stock_statement_in(static_cast<const v1::EvidenceNote&>(note).text()));
+}
+
+/// The value is a JSON array.
+RowBatch& add_named_numbers(RowBatch& row, const Message& record) {
+  const auto numbers = facts::numbers_in_cause(static_cast<const v1::WriteOffRecord&>(record).cause());
+  return row.add(boost::json::serialize(boost::json::array(numbers.begin(), numbers.end())));
+}
+
 constexpr FactColumn kFactColumns[] = {
     {"certificates", "export_date", "TEXT", add_day<as_certificate, ledger::day_of_shipment, format_date>},
     {"certificates", "export_quarter", "TEXT", add_day<as_certificate, ledger::day_of_shipment, ledger::quarter_of>},
@@ -84,6 +98,8 @@ constexpr FactColumn kFactColumns[] = {
     {"corrections", "before_export_date", "TEXT", add_day<before_correction, ledger::day_of_shipment, format_date>},
     {"corrections", "before_import_date", "TEXT", add_day<before_correction, ledger::day_of_receipt, format_date>},
     {"lots", "left_centicarats", "INTEGER", add_remaining<v1::LotRecord>},
+    {"notes_notes", "stock_statement", "TEXT", add_stock_statement},
+    {"write_offs", "named_numbers", "TEXT", add_named_numbers},
 };
 static_assert(std::ranges::is_sorted(kFactColumns, {}, &FactColumn::table));
 

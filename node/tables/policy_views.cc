@@ -391,6 +391,7 @@ constexpr TablePolicy kViewPolicies[] = {
      "participant source partner origin since left_centicarats origins vouched_by frozen owner frozen_centicarats "
      "received_date motion reexported_centicarats written_off_centicarats"},
     {"stock_lots_counted", kInternalView},
+    {"stock_statements", kInternalView},
     {"stock_sums", kStockSums,
      "participant owner origins lots received_centicarats reexported_centicarats written_off_centicarats "
      "left_centicarats frozen_centicarats"},

@@ -99,8 +99,9 @@ constexpr std::pair<std::string_view, std::string_view> kDutiesWithoutEvent[] = 
     {"revision_to_print", "Print the new revision, and send it to the importer"},
     {"shipment_corrected", "Read what the exporter changed, and check the ledger before you release these goods"},
     {"stock_to_settle",
-     "If the lot includes these goods, write them off it as never_there, with this number as the cause. If not, say so "
-     "in a cert note that names the lot"},
+     "If the lot lacks these goods, sign a cert note with the exact text \"not in opening stock\". If a write-off in "
+     "the remarks covers them, do not repeat it, but sign the note \"written off as ID\" with its id. Otherwise write "
+     "them off the lot as never_there, with only this number as the cause"},
     {"write_quota", "Check which keys are writing, or propose a higher daily_kilobytes"},
 };
 

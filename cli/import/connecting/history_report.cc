@@ -95,7 +95,7 @@ void HistoryReport::add_to(boost::json::object& report) const {
   for (const boost::json::object& row : only_on_ledger_) ids.emplace_back(text_at(row, "number"));
   boost::json::array undrawn;
   for (auto [date, row] : undrawn_) {
-    if (row.contains("write_off_date")) row["command"] = write_off_command(row);
+    if (row.contains("write_off_date") && !row.contains("unclear_write_offs")) row["command"] = write_off_command(row);
     undrawn.emplace_back(std::move(row));
   }
   report["before_connecting"] = {{"matching", matching_},
@@ -114,7 +114,11 @@ void HistoryReport::print_undrawn(std::ostream& out) const {
   for (const auto& [date, row] : undrawn_ | std::views::take(kHistoryRowsShownMax)) {
     const std::string lots = text_at(row, "opening_lots");
     table.add({text_at(row, "number"), date, text_at(row, "carats"), lots.empty() ? "not checked" : lots});
-    if (row.contains("write_off_date"))
+    if (const std::string unclear = text_at(row, "unclear_write_offs"); !unclear.empty())
+      absl::StrAppend(&commands, "  ", date, ": ", text_at(row, "number"), " may already be written off (",
+                      printable(unclear),
+                      "). To confirm that, undo the write-off, and enter one for each certificate.\n");
+    else if (row.contains("write_off_date"))
       absl::StrAppend(&commands, "  ", date, ": ", printable(write_off_command(row)), "\n");
   }
   print_history_table("These exports take nothing out of your opening stock, although their origin fits it:", table,

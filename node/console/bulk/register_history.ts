@@ -41,9 +41,10 @@ export function undrawnCard(rows: Row[]): Child {
   const remedy = marked[0]?.['write_off_date'] ?
       translate('register_undrawn_write_off', {kind: translate('name_never_there')}) :
       translate('register_undrawn_wait');
+  const numberCell = (one: Record<string, string>) => [one['number'], h('p', {dir: 'auto'}, one['unclear_write_offs'])];
   const table = (some: Record<string, string>[]) => dataTable(
       [
-        {label: translate('field_number'), cell: (one) => one['number']},
+        {label: translate('field_number'), cell: numberCell},
         {label: translate('field_issue_date'), cell: (one) => day(one['issue_date'])}, {
           label: translate('shares_carats'),
           isNumber: true,

@@ -68,9 +68,11 @@ function dueColumn(today: string, label: TextKey = 'list_due'): Column<Task> {
   });
 }
 
-function arrivalCell({duty, date}: Task): Child {
+function arrivalCell({duty, date, details = []}: Task): Child {
   if (duty === 'held') return tag('attention', translateName('held'));
-  if (duty === 'stock_to_compare') return tag('attention', translate('queue_check_opening_stock'));
+  // The tag stands for the advice, which is the last detail. Any other detail quotes the office's notes.
+  const quotes = details.slice(0, -1).map((text) => h('small', {}, isolated(text)));
+  if (duty === 'stock_to_compare') return [tag('attention', translate('queue_check_opening_stock')), quotes];
   return duty === 'to_arrive' ? h('span', {class: 'soft whole'}, translate('queue_in_transit')) : whole(day(date));
 }
 

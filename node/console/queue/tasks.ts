@@ -76,8 +76,10 @@ const advice: Partial<Record<string, TextKey>> = {
   write_quota: 'advice_write_quota',
 };
 /// The duties whose remarks quote a party. Remarks in English are not shown.
-const quotingDuties =
-    ['contest_to_answer', 'correction_refused', 'motion_about_you', 'decision_about_you', 'withdrawal'];
+const quotingDuties = [
+  'contest_to_answer', 'correction_refused', 'motion_about_you', 'decision_about_you', 'withdrawal', 'stock_to_compare',
+  'stock_to_settle'
+];
 
 /// Returns the heading and the advice that all duties of a kind share. The advice may be empty.
 export function textsOfKind(kind: string): [string, string] {
@@ -109,7 +111,7 @@ function receiptOf(duty: Row, {discrepancies}: Work, {concerns, failed}: Assessm
 function remarksOf({duty_id: id, remarks}: Row, names: Names): string {
   if (id === 'origin_to_add')
     return originNames(originsIn({origins: textOf(remarks)}), (code) => countryOf(code, names)).join(', ');
-  return id === 'stock_to_settle' || quotingDuties.includes(textOf(id)) ? textOf(remarks) : '';
+  return quotingDuties.includes(textOf(id)) ? textOf(remarks) : '';
 }
 
 function dutyTask(duty: Row, work: Work, names: Names): Task {

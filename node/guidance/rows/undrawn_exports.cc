@@ -1,6 +1,6 @@
 #include "node/guidance/rows/undrawn_exports.h"
 
-#include <absl/strings/ascii.h>
+#include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
 #include <algorithm>
@@ -10,6 +10,7 @@
 
 #include "kimberlite/v1/stock.pb.h"
 #include "node/facts/rules_view.h"
+#include "node/facts/stock_statements.h"
 #include "node/guidance/rows/paper_history.h"
 #include "node/guidance/stock/declared_lots.h"
 #include "node/ledger/lookups/origin_set.h"
@@ -24,11 +25,6 @@ namespace {
 
 /// Further write-offs are not read, so an export that one of them names stays marked.
 constexpr std::size_t kSearchedWriteOffsMax = 100'000;
-
-bool cause_names_number(const std::string& cause, const std::string& number) {
-  const std::size_t at = absl::AsciiStrToUpper(cause).find(number);
-  return at != std::string::npos && !absl::ascii_isdigit(static_cast<unsigned char>(cause[at + number.size()]));
-}
 
 }  // namespace
 
@@ -65,8 +61,15 @@ void UndrawnExports::mark(const StateReader& state, const std::string& party, co
 
   list_once();
   std::int64_t open = issue.weight_centicarats();
+  std::string unclear;
   for (const v1::WriteOffRecord& write_off : write_offs_) {
-    if (write_off.participant() != party || !cause_names_number(write_off.cause(), issue.number())) continue;
+    if (write_off.participant() != party) continue;
+    const auto numbers = facts::numbers_in_cause(write_off.cause());
+    if (!numbers.contains(issue.number())) continue;
+    if (numbers.size() > 1) {
+      absl::StrAppend(&unclear, unclear.empty() ? "" : "; ", write_off.id(), ": \"", write_off.cause(), "\"");
+      continue;
+    }
     if (write_off.weight_centicarats() >= open) return;
     open -= write_off.weight_centicarats();
   }
@@ -78,6 +81,7 @@ void UndrawnExports::mark(const StateReader& state, const std::string& party, co
   }
   if (is_complete_ && names.empty()) return;
   plan.values["opening_lots"] = is_complete_ ? absl::StrJoin(names, ", ") : "";
+  if (!unclear.empty()) plan.values["unclear_write_offs"] = unclear;
   plan.values["number"] = issue.number();
   plan.values["issue_date"] = format_date(day);
   plan.values["carats"] = format_hundredths(open);

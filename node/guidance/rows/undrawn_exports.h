@@ -21,10 +21,11 @@ class UndrawnExports {
   /// Lists the lots and write-offs once, when they are first needed. `list` may be empty.
   explicit UndrawnExports(RecordLister list) : list_(std::move(list)) {}
 
-  /// If the row is such an export, and the write-offs of declared stock that name it in their cause do not cover its
-  /// weight, sets these values:
+  /// If the row is such an export, and the write-offs of declared stock whose cause names only it do not cover
+  /// its weight, sets these values:
   /// - "opening_lots": the lots that fit its origin, separated by ", ", or "" if they could not be listed;
   /// - "number", "issue_date", and the "carats" that are not written off;
+  /// - "unclear_write_offs": the ids and causes of any write-offs that name it among other certificates;
   /// - "write_off_date": the day of connecting, if the rules version has write-offs.
   void mark(const StateReader& state, const std::string& party, const v1::Event& event, RowPlan& plan);
 

@@ -1,8 +1,6 @@
 #include "node/guidance/rows/write_off_lines.h"
 
 #include <absl/strings/str_cat.h>
-#include <absl/strings/str_join.h>
-#include <absl/strings/str_split.h>
 
 #include <algorithm>
 #include <array>
@@ -20,14 +18,15 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "node/facts/rules_view.h"
+#include "node/facts/stock_statements.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/stock/candidates.h"
+#include "node/guidance/stock/write_offs.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
-#include "proto/base/formats.h"
 #include "proto/messages/row_id.h"
 #include "proto/text/message_json.h"
 
@@ -54,12 +53,6 @@ std::string pending_undo_of(const v1::WriteOffRecord& record, TimeMs now) {
 
 /// The remark tells no two write-offs apart, and neither does a list that the row leaves to the allocation.
 Comparison compare_write_off_row(const v1::StockWriteOff& row, const v1::WriteOffRecord& record) {
-  const auto sources_text = [](const auto& entry) {
-    std::multiset<std::string> texts;
-    for (const v1::Source& source : entry.sources())
-      texts.insert(absl::StrCat(source.number(), ":", format_hundredths(source.weight_centicarats())));
-    return absl::StrJoin(texts, ", ");
-  };
   const boost::json::object stated = message_to_json(row);
   const boost::json::object kept = message_to_json(record);
   Comparison comparison;
@@ -68,7 +61,8 @@ Comparison compare_write_off_row(const v1::StockWriteOff& row, const v1::WriteOf
   comparison.compare("trader", row.trader(), record.trader());
   if (const ledger::OriginSet origins = ledger::listed_origins(row); !origins.empty())
     comparison.compare("origin", origins.to_string(), ledger::listed_origins(record).to_string());
-  if (!row.sources().empty()) comparison.compare("sources", sources_text(row), sources_text(record));
+  if (!row.sources().empty())
+    comparison.compare("sources", sorted_sources(row.sources()), sorted_sources(record.sources()));
   return comparison;
 }
 
@@ -180,21 +174,13 @@ bool resembles_write_off(const v1::StockWriteOff& row, const v1::WriteOffRecord&
   return differences == 2 && has_close_weight && (has_same_trader || row.write_off_day() == record.write_off_day());
 }
 
-std::set<std::string> numbers_in_cause(const std::string& cause) {
-  std::set<std::string> numbers;
-  const std::vector<std::string> words = absl::StrSplit(cause, absl::ByAnyChar(" ,.:;()"));
-  for (const std::string& word : words)
-    if (is_certificate_id(word)) numbers.emplace(printed_number_of(word));
-  return numbers;
-}
-
 /// A newcomer corrects its opening stock once for each shipment, all on one day. With equal weights, the other number
 /// could be a typing error.
 bool settles_other_shipment(const v1::StockWriteOff& entry, const v1::WriteOffRecord& record) {
   if (entry.kind() != v1::WRITE_OFF_KIND_NEVER_THERE || entry.weight_centicarats() == record.weight_centicarats())
     return false;
-  const std::set<std::string> own = numbers_in_cause(entry.cause());
-  const std::set<std::string> other = numbers_in_cause(record.cause());
+  const std::set<std::string> own = facts::numbers_in_cause(entry.cause());
+  const std::set<std::string> other = facts::numbers_in_cause(record.cause());
   return !own.empty() && !other.empty() && std::ranges::find_first_of(own, other) == own.end();
 }
 

@@ -9,7 +9,6 @@
 #include <set>
 #include <utility>
 
-#include "node/ledger/certificate/sources.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
@@ -25,14 +24,14 @@ constexpr std::size_t kContentIdDigits = 8;
 /// After this many undone entries of one write-off, the rules ask the user for another id.
 constexpr int kWriteOffEntriesMax = 99;
 
+}  // namespace
+
 std::string sorted_sources(const ledger::Sources& sources) {
   std::multiset<std::string> entries;
   for (const v1::Source& source : sources)
     entries.insert(absl::StrCat(source.number(), ":", format_hundredths(source.weight_centicarats())));
   return absl::StrJoin(entries, ", ");
 }
-
-}  // namespace
 
 std::string content_id(std::string_view party, const v1::StockWriteOff& event) {
   const std::string content = absl::StrCat(

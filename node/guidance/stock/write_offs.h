@@ -7,9 +7,13 @@
 
 #include "kimberlite/v1/stock.pb.h"
 #include "node/guidance/on_ledger.h"
+#include "node/ledger/certificate/sources.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::guidance {
+
+/// Returns a text such as "BW-0000001:5.00, OPEN-IN:2.50". It is part of content_id(), so it must never change.
+std::string sorted_sources(const ledger::Sources& sources);
 
 /// Returns an id such as IN-20270131-5F3A9C1E. It depends on neither the event's id, nor allocated sources, nor the
 /// order of lists. It must stay the same in later releases. REQUIRES: the event has its date.

@@ -56,13 +56,13 @@ ConnectionRemedy remedy_for_stock(const ledger::Context& context, const v1::Cert
   if (context.has(RulesFeature::kCorrections))
     return {"write_off",
             "If they are part of it, confirm them with their true date of receipt. Then remove the same carats from "
-            "the lot as never_there, with this certificate's number as the reason (event stock.write_off)."};
+            "the lot as never_there, with only this certificate's number as the reason (event stock.write_off)."};
   if (certificate.unchecked())
     return {"hold",
             "If they are part of it, put them on hold (event receipt.hold), which removes the trader's receipt."};
   return {"note",
-          "If they are part of it, do not confirm, but say so in a note (event cert.note). Closing the shipment "
-          "without adding carats needs rules version 5."};
+          "If they are part of it, do not confirm, but sign a note with the exact text \"in opening stock\" "
+          "(event cert.note). Closing the shipment without adding carats needs rules version 5."};
 }
 
 void warn_of_opening_stock(const ledger::Context& context, const v1::Event& event, const std::string& party,

@@ -11,6 +11,7 @@ CREATE INDEX certificates_by_office ON certificates (exporter, number);
 CREATE INDEX certificates_by_digest ON certificates (private_digest, exporter) WHERE private_digest IS NOT NULL;
 CREATE INDEX certificates_received_by_importer ON certificates (importer, ship_date)
   WHERE received IS NOT NULL AND receipt_vouched_by IS NOT 'exporter_only';
+CREATE INDEX lots_by_holder ON lots (holder);
 
 -- The reporting periods that have ended, each with the last day for its report. Periods that ended before the ledger
 -- began are omitted, because they were reported elsewhere.
@@ -58,24 +59,41 @@ WHERE ship_date < opened AND holder = c.importer AND (
   EXISTS (SELECT 1 FROM certificates_origins o WHERE o.key = c.key
             AND (o.value = l.origin OR o.value IN (SELECT value FROM lots_origins d WHERE d.key = l.key))));
 
--- The receipts from before the importer joined, with the lots that may also hold their goods, and the weight that is
--- not yet written off those lots. A receipt that bears the date of its entry does not show when the goods arrived. An
--- office denies the overlap by adopting the exporter's record of the receipt, or with a note that names a lot.
+-- Each party's latest note on a certificate that is a statement, as facts::stock_statement_in() reads it.
+CREATE VIEW stock_statements AS
+SELECT key, "by", at, stock_statement FROM notes_notes n
+WHERE stock_statement <> '' AND NOT EXISTS (
+  SELECT 1 FROM notes_notes l WHERE l.key = n.key AND l.entry > n.entry AND l."by" = n."by" AND l.stock_statement <> '');
+
+-- The receipts from before the importer joined, with the first ten lots that may also hold their goods, and the weight
+-- that is not yet written off. A receipt that bears the date of its entry does not show when the goods arrived. An
+-- office denies the overlap by adopting the exporter's record of the receipt, or with a statement.
+--
+-- Each write-off counts once. If its cause can mean only one certificate, it counts for that one. Otherwise it is
+-- listed in `unclear`, and the receipts that confirm it share its weight in the order of their statements.
 CREATE VIEW receipts_in_declared_stock AS
-SELECT c.key, importer, exporter,
-       (SELECT group_concat(lot, ', ') FROM shipments_in_declared_stock s WHERE s.key = c.key) AS lots,
-       received_centicarats - (
-         SELECT total(w.weight_centicarats) FROM write_offs w INDEXED BY write_offs_of_declared_stock
-         WHERE w.participant = importer AND w.kind = 'never_there' AND w.cancelled IS NOT 1
-           AND upper(w.cause) || ' ' GLOB '*' || coalesce(printed_number, c.key) || '[^0-9]*') AS open_centicarats
-FROM opening_days CROSS JOIN certificates c INDEXED BY certificates_received_by_importer
-WHERE importer = participant AND ship_date < opened AND participant IN (SELECT holder FROM lots)
-  AND received IS NOT NULL AND receipt_vouched_by IS NOT 'exporter_only' AND state IN states_in(received)
-  AND (receipt_date IS NULL OR receipt_date < opened OR receipt_date >= substr(received, 1, 10))
-  AND NOT EXISTS (SELECT 1 FROM certificates_history h WHERE h.key = c.key AND h.event = 'receipt.record')
-  AND NOT EXISTS (SELECT 1 FROM notes_notes n CROSS JOIN lots l
-                  WHERE n.key = c.key AND n."by" = importer AND n.at >= received AND l.holder = importer
-                    AND instr(upper(n.text), upper(l.key)));
+WITH mentions AS (
+  SELECT c.key, w.id, w.weight_centicarats AS weight, w.cause,
+         json_array_length(named_numbers) = 1 AND count(*) OVER (PARTITION BY w.key) = 1 AS is_clear
+  FROM write_offs w INDEXED BY write_offs_of_declared_stock CROSS JOIN json_each(named_numbers) n CROSS JOIN certificates c
+  WHERE w.kind = 'never_there' AND w.cancelled IS NOT 1 AND +importer = participant AND +state IN states_in(received)
+    AND (c.key = n.value OR c.key BETWEEN n.value || '-' || participant AND n.value || '-' || participant || '9')
+), receipts AS (
+  SELECT c.key, importer, exporter, s.at, stock_statement, received_centicarats - total(m.weight) FILTER (WHERE is_clear) AS rest,
+         total(m.weight) FILTER (WHERE NOT is_clear AND stock_statement = 'written_off:' || m.id) AS shared,
+         group_concat(printf('; %s (%.2f ct): "%s"', m.id, m.weight / 100.0, m.cause), '') FILTER (WHERE NOT is_clear) AS unclear
+  FROM opening_days CROSS JOIN certificates c INDEXED BY certificates_received_by_importer
+  LEFT JOIN stock_statements s ON s.key = c.key AND s."by" = importer LEFT JOIN mentions m ON m.key = c.key
+  WHERE importer = participant AND ship_date < opened AND participant IN (SELECT holder FROM lots)
+    AND received IS NOT NULL AND receipt_vouched_by IS NOT 'exporter_only' AND state IN states_in(received)
+    AND (receipt_date IS NULL OR receipt_date < opened OR receipt_date >= substr(received, 1, 10))
+    AND NOT EXISTS (SELECT 1 FROM certificates_history h WHERE h.key = c.key AND h.event = 'receipt.record')
+  GROUP BY c.key HAVING rest > 0 AND stock_statement IS NOT 'excluded'
+)
+SELECT key, importer, exporter, unclear,
+       (SELECT group_concat(lot, ', ') FROM (SELECT lot FROM shipments_in_declared_stock s WHERE s.key = r.key LIMIT 10)) AS lots,
+       min(rest, sum(rest) OVER (PARTITION BY stock_statement, shared ORDER BY julianday(at), key) - shared) AS open_centicarats
+FROM receipts r;
 
 -- The duties of participants and experts about certificates. The view `duties` maps each certificate state to a duty,
 -- and to who must act: the exporter, the importer or an expert.
@@ -89,7 +107,8 @@ WITH now AS (
   SELECT iif(side = 'exporter', exporter, importer) AS party, iif(side = 'exporter', importer, exporter) AS partner,
          CASE WHEN duty_id IN ('to_arrive', 'to_confirm')
                    AND EXISTS (SELECT 1 FROM shipments_in_declared_stock s WHERE s.key = c.key) THEN 'stock_to_compare'
-              -- As in ledger::require_notes(), a replacement keeps the note of the lost certificate.
+              -- As in ledger::require_notes(), a replacement keeps the note of the lost certificate. A certificate has
+              -- only one replacement in use, so no two tasks follow the same chain.
               WHEN duty_id = 'to_ship' AND EXISTS (
                 SELECT 1 FROM tables CROSS JOIN controls r CROSS JOIN certificates o
                 WHERE r.key = c.exporter AND coalesce(r."from", '') <= clock AND o.key = c.key AND basis = 'production'
@@ -117,8 +136,8 @@ WITH now AS (
   SELECT iif(unconnected, partner, party), iif(unconnected AND is_receipt, 'confirmation_to_request', duty_id), steps.key,
          due, iif(unconnected, party, partner), iif(unconnected AND NOT is_receipt, 'on behalf of ' || party, NULL)
   FROM steps LEFT JOIN participants p ON p.key = party
-  -- Without write-offs, no event closes such a shipment without adding carats, so the importer's note ends the duty.
-  WHERE CASE WHEN EXISTS (SELECT 1 FROM notes_notes n WHERE n.key = steps.key AND n."by" = party)
+  -- Without write-offs, no event closes such a shipment without adding carats, so the importer's statement ends the duty.
+  WHERE CASE WHEN EXISTS (SELECT 1 FROM stock_statements s WHERE s.key = steps.key AND s."by" = party AND stock_statement = 'included')
              THEN duty_id <> 'stock_to_compare' OR (SELECT has_write_offs FROM rules_features) ELSE 1 END
   UNION ALL
   SELECT a.value, duty_id, c.key, expiry_date, exporter, NULL
@@ -146,7 +165,7 @@ WITH now AS (
   WHERE (state IN states_in(under_way) OR (unchecked AND state IN states_in(received)))
     AND (seals_unconfirmed OR off_declared OR off_parcels)
   UNION ALL
-  SELECT importer, 'stock_to_settle', key, NULL, exporter, printf('%.2f ct, %s', open_centicarats / 100.0, lots)
+  SELECT importer, 'stock_to_settle', key, NULL, exporter, printf('%.2f ct, %s%s', open_centicarats / 100.0, lots, unclear)
   FROM rules_features CROSS JOIN receipts_in_declared_stock
   WHERE has_write_offs AND lots IS NOT NULL AND open_centicarats > 0
   UNION ALL  -- The exporter's duty is `incident_to_answer`.
@@ -172,8 +191,8 @@ WITH now AS (
   UNION ALL
   SELECT exporter, 'origin_to_add', number, NULL, importer, origins FROM reexports_lacking_origins r
   WHERE NOT EXISTS (
-    SELECT 1 FROM recent_proposals p CROSS JOIN corrections k USING (key)
-    WHERE p.about = r.number AND status = 'pending' AND NOT EXISTS (
+    SELECT 1 FROM corrections k
+    WHERE k.about = r.number AND +k.key IN (SELECT key FROM recent_proposals WHERE status = 'pending') AND NOT EXISTS (
       SELECT 1 FROM odd_lacking_origins l WHERE l.number = r.number AND instr(r.origins, l.origin)
         AND NOT instr(coalesce(after_origins, '') || iif(after_unknown_origin, ' unknown', ''), l.origin)))
   -- Only a file with the participant's viewing key has these rows. A declared value matters until the receipt is
@@ -186,18 +205,22 @@ WITH now AS (
     AND CASE role WHEN 'declared' THEN state IN states_in(unshipped, under_way)
                   WHEN 'received' THEN (SELECT date(max(at), time) FROM certificates_history h WHERE h.key = c.key) >= day END
   -- Each importer is told of a duplicate while any of the shipments is undecided, and at least for as long as it would
-  -- have to confirm the latest one.
+  -- have to confirm the latest one. A task names at most five copies on either side of its own, because a number can
+  -- have hundreds.
   UNION ALL
   SELECT importer, 'presented_twice', key, NULL, exporter, 'also presented as ' || others
   FROM now, (SELECT *, group_concat(key, ', ') OVER others_of_number AS others, max(issued) OVER same AS latest,
                     max(state IN states_in(unshipped, under_way)) OVER same AS is_undecided
              FROM duplicate_certificates
              WINDOW same AS (PARTITION BY unpadded),
-                    others_of_number AS (same ORDER BY key ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING
-                                         EXCLUDE CURRENT ROW))
+                    others_of_number AS (same ORDER BY key ROWS BETWEEN 5 PRECEDING AND 5 FOLLOWING EXCLUDE CURRENT ROW))
   WHERE is_undecided OR date(latest, time) >= day
 )
-SELECT coalesce(acting, party) AS participant, replace(duty_id, '_', ' ') AS duty, about, due, partner, remarks, duty_id
+SELECT coalesce(acting, party) AS participant, replace(duty_id, '_', ' ') AS duty, about, due, partner,
+       -- The office may have meant one of its notes as the answer, so the task quotes them.
+       coalesce((SELECT coalesce(remarks || '; ', '') || group_concat('"' || text || '"', '; ') FROM notes_notes n
+                 WHERE n.key = about AND n."by" = party AND duty_id IN ('stock_to_compare', 'stock_to_settle')), remarks) AS remarks,
+       duty_id
 FROM open LEFT JOIN acting_participants ON code = party
 WHERE party NOT IN (SELECT code FROM partial_coverage WHERE unconnected);
 
@@ -232,7 +255,8 @@ SELECT participant, duty, about, due, partner, record, event, days_late,
               THEN 'Stop expecting these goods, and do not release them if they arrive'
             WHEN duty_id = 'shipment_corrected' AND remarks = 'redirected to you'
               THEN 'Expect these goods, and check the ledger before you release them'
-            WHEN duty_id = 'stock_to_compare' THEN 'Check whether these goods are in your opening stock before you confirm them'
+            WHEN duty_id = 'stock_to_compare' THEN 'Check whether these goods are in your opening stock before you confirm them' ||
+              (SELECT iif(has_write_offs, '', '. If they are, sign a cert note with the exact text "in opening stock"') FROM rules_features)
             WHEN duty_id = 'to_expire'
                  AND EXISTS (SELECT 1 FROM certificates c WHERE c.key = about AND +c.state = 'issued' AND c.late_cause IS NOT NULL)
               THEN 'If the goods left in time, ship with --ship-date and --late-cause; otherwise record the expiry'

@@ -107,7 +107,12 @@ TEST_P(JoiningWithHistory, TheAdviceEndsTheTaskAndAddsNoCarats) {
     sign("AO",
          with(polishing(world_, "AO-W-1", {{"OPEN-AO", kWeight}}), {{"kind", "never_there"}, {"cause", kNumber}}));
   } else {
-    sign("AO", with(R"({"action":"cert.note","text":"in our opening stock"})", {{"number", kNumber}}));
+    sign("AO", with(R"({"action":"cert.note","text":"invoice filed"})", {{"number", kNumber}}));
+    sign("AO", with(R"({"action":"cert.note","text":"not in opening stock"})", {{"number", kNumber}}));
+    EXPECT_EQ(played_.rows("SELECT remarks FROM today WHERE duty_id = 'stock_to_compare' AND "
+                           "instr(next, '\"in opening stock\"')"),
+              Lines{R"("invoice filed"; "not in opening stock")"});
+    sign("AO", with(R"({"action":"cert.note","text":"in opening stock"})", {{"number", kNumber}}));
   }
   EXPECT_EQ(duties(kNumber), Lines{});
   EXPECT_EQ(played_.rows("SELECT sum(left_centicarats) FROM stock WHERE participant = 'AO'"), Lines{"1000000"});
@@ -133,7 +138,7 @@ TEST_P(JoiningWithHistory, AnEarlierArrivalStaysATaskUntilItIsWrittenOffOrExplai
 
   note("invoice filed");
   EXPECT_EQ(unsettled().size(), 2U);
-  note("not in OPEN-AO");
+  note("not in opening stock");
   const auto write_off = [&](const std::string& id, const std::string& cause, std::int64_t weight) {
     sign("AO", with(polishing(world_, id, {{"OPEN-AO", weight}}), {{"kind", "never_there"}, {"cause", cause}}));
   };

@@ -191,7 +191,7 @@ export const registerTexts = {
   register_undrawn:
       'These exports take nothing out of your opening stock, although their origin fits it. If the goods left before that stock was counted, do nothing. If they were counted and then left, your stock is too high.',
   register_undrawn_write_off:
-      'Write off only the counted goods, each from its lot, as “{kind}”. Give the certificate’s number as the remark.',
+      'Write off only the counted goods, each from its lot, as “{kind}”. Give the certificate’s number as the remark. Do not repeat a write-off quoted here that already covers them.',
   register_undrawn_wait: 'Removing the counted goods needs rules version 5. Until then, do not re-export those carats.',
   register_history_ship:
       'Issuing a certificate does not record its shipment. If the goods have left, record that with the true date.',

@@ -130,7 +130,7 @@ export const stockTexts = {
       'The same write-off was entered as {id}, and then undone. Check that you want to enter it again.',
   duty_stock_to_settle: 'imports that may count twice in your stock',
   advice_stock_to_settle:
-      'If this lot includes the goods, open “Record polishing or a loss” under Stock. Remove them from the lot as “stock declared in error”, with the certificate’s number as the remark. If it does not, say so with “Record evidence on the ledger”, and name the lot.',
+      'If the lot lacks the goods, sign the exact text “not in opening stock” with “Record evidence on the ledger”. If a write-off quoted here covers them, do not repeat it: sign “written off as ID”, with its id in place of ID. Otherwise open “Record polishing or a loss” under Stock. Remove them from the lot as “stock declared in error”, with only this certificate’s number as the remark.',
   duty_stock_to_compare: 'shipments to compare with your opening stock',
   advice_stock_to_compare:
       'These goods were shipped before you joined the ledger. Before you confirm them, check whether your opening' +
@@ -153,8 +153,8 @@ export const stockTexts = {
       'opening lot as “stock declared in error”, with this certificate’s number as the reason.',
   doubt_opening_stock_hold: 'If they are part of it, put them on hold, which removes the trader’s receipt.',
   doubt_opening_stock_note:
-      'If they are part of it, do not confirm, but say so with “Record evidence on the ledger”. Closing the ' +
-      'shipment without adding carats needs rules version 5.',
+      'If they are part of it, do not confirm, but sign the exact text “in opening stock” with “Record evidence ' +
+      'on the ledger”. Closing the shipment without adding carats needs rules version 5.',
   doubt_recorded_export:
       'The importing country has already recorded this certificate as {id}. Do not issue it again. Open that ' +
       'record, and confirm it as genuine or contest it.',
