@@ -8,6 +8,13 @@ add_library(unit_fixtures STATIC ${fixtures})
 target_link_libraries(unit_fixtures PUBLIC test_ledger PRIVATE kimberlite_warnings GTest::gtest)
 target_compile_definitions(unit_fixtures PRIVATE KIMBERLITE_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 
+# Seeded histories with mistakes and their repairs.
+file(GLOB stories RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" CONFIGURE_DEPENDS repairability/*.cc)
+list(FILTER stories EXCLUDE REGEX "_test\\.cc$")
+list(APPEND fixtures ${stories})
+add_library(unit_stories STATIC ${stories} hostile_actor/balances.cc)
+target_link_libraries(unit_stories PUBLIC unit_fixtures PRIVATE kimberlite_warnings GTest::gtest)
+
 function(kimberlite_unit_program program processes sources)
   add_executable(${program} ${sources})
   target_link_libraries(${program} PRIVATE kimberlite_warnings ${ARGN} GTest::gtest_main GTest::gmock rapidcheck)
@@ -41,8 +48,11 @@ kimberlite_unit_test(rules_3 1 kimberlite_guidance unit_fixtures Boost::headers)
 kimberlite_unit_test(rules_4 1 kimberlite_guidance unit_fixtures Boost::headers)
 kimberlite_unit_test(hostile_actor 1 kimberlite_guidance unit_fixtures Boost::headers)
 # Tests that every kind of wrong entry can be repaired with true statements.
-kimberlite_unit_test(repairability 2 unit_fixtures kimberlite_tables)
-target_sources(unit_repairability PRIVATE hostile_actor/balances.cc)
+kimberlite_unit_test(repairability 2 unit_stories kimberlite_tables)
+# Tests that the tables, the tasks, the assessment and the browser's verifier agree about those histories.
+kimberlite_unit_test(oracle 1 unit_stories kimberlite_guidance kimberlite_tables)
+add_dependencies(unit_oracle kimberlite_console)
+target_compile_definitions(unit_oracle PRIVATE KIMBERLITE_CONSOLE_GENERATED="${CMAKE_BINARY_DIR}/console/generated")
 # Tests the corrections of rules version 5, each with the abuses that it must not allow.
 kimberlite_unit_test(rules_5 1 kimberlite_guidance unit_fixtures Boost::headers)
 # Replays the recorded verdicts with the text of every error blanked, which shows that no wording reaches the state.
@@ -82,7 +92,7 @@ kimberlite_unit_test(cli 6  kimberlite_cli kimberlite_storage test_ledger)
 target_sources(unit_cli PRIVATE proto/sample_proof.cc proto/samples.cc)
 target_link_options(unit_cli PRIVATE LINKER:--wrap=PKCS5_PBKDF2_HMAC
   LINKER:--wrap=fsync,--wrap=fdatasync,--wrap=rename,--wrap=renameat2)
-kimberlite_use_jemalloc(unit_repairability)
+kimberlite_use_jemalloc(unit_oracle unit_repairability)
 kimberlite_use_jemalloc(unit_api unit_confidential unit_custody unit_hostile_actor unit_ledger unit_partial_adoption
   unit_rules_3 unit_rules_4 unit_runtime unit_storage unit_storage_slow unit_tables unit_tables_slow)
 

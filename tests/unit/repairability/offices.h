@@ -41,6 +41,8 @@ class Offices {
   bool enter(const Fact& fact);
   /// Submits an event. If it is a correction, everybody whose signature it needs signs. Returns true if it took effect.
   bool submit(const test::Signer& signer, const test::AnyEvent& event);
+  /// Adopts the motion that the event names, which takes kMotionDays. Returns true if the event then took effect.
+  bool decide(const std::string& proposer, const v1::Event& event);
   /// Lets the buyer sign a purchase note.
   void sign_purchase(const Fact& purchase);
   /// Returns the carats of a certificate that has ended to its notes, if it has any.
@@ -58,7 +60,6 @@ class Offices {
   [[nodiscard]] test::Signer signer_of(const Fact& fact) const;
   test::World& recording_world();
   bool send(const test::Signer& signer, const v1::Event& event);
-  bool decide(const std::string& proposer, const v1::Event& event);
   bool collect_signatures(const std::string& key);
 
   Setting founded_;
