@@ -5,7 +5,7 @@ import {companies, FixedNames, fixedNames, foreignPartiesMax, ForeignParty, isOw
 import {optional} from './optional_data';
 
 /// A table row or record with `number`, `exporter`, `importer`, `exporter_trader` and `importer_trader`.
-type Certificate = Record<string, unknown>;
+type Certificate = Partial<Record<'number'|Side|`${Side}_trader`, unknown>>;
 export type Side = 'exporter'|'importer';
 
 /// The parts other than `parties` are missing until the node has returned names.

@@ -21,7 +21,8 @@ export function isForeignNode(ledger: Ledger): boolean {
 
 /// Returns the participants that may know a confidential value, because the certificate was redirected from them.
 /// Throws Refusal.
-export async function formerImporters(ledger: Ledger, {number = '', corrections}: Row): Promise<string[]> {
+export async function formerImporters(
+    ledger: Ledger, {number = '', corrections}: Row<'certificates'>): Promise<string[]> {
   if (!corrections || !isConfidential(ledger)) return [];
   return (await ledger.query('certificates_former_importers', {key: number})).map(({value}) => String(value));
 }

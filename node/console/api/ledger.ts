@@ -6,21 +6,11 @@ import {Fields, Json, Schema} from '../proof/wire';
 import {Explanation} from '../ui/explanation';
 import {translate, translateRefusal} from '../words/words';
 
-import {BoundedQuery, Query, SmallTable} from './bounded_queries';
+import {Bounded, SmallTable} from './bounded_queries';
 import {nowMs, syncClock} from './clock';
+import {AnyTable, Exact, Query, Row, RowOfQuery, Sum, Table, TableName, UrlQuery} from './rows';
 
-export type Row = Record<string, string|number|undefined>;
-export type {Query};
-export type Conditions = Record<string, Query[string]|string[]>;
-export interface Table {
-  columns: string[];
-  rows: Row[];
-  more: boolean;    ///< true if more rows follow
-  next?: string;    ///< the query for the next page, relative to /v1/
-  height?: number;  ///< the block height that the rows reflect
-  /// The goods that a condition on origins leaves out, although they may hold such stones.
-  omits?: 'mixed'|'undeclared';
-}
+export * from './rows';
 
 /// An error with the node's reason code and the offending field. `isFailure` is true if the node did not respond or
 /// could not process the request, so that the error says nothing about the requested data.
@@ -182,32 +172,34 @@ export class Ledger {
     });
   }
 
-  /// Returns one page of a table. `query` holds the URL's query parameters. An array repeats a condition.
-  async table(table: string, query: Conditions = {}): Promise<Table> {
-    const response = await this.request(withQuery(`/v1/${table}`, query)) as unknown as Table;
+  /// Returns one page of a table.
+  async table<T extends TableName, Q extends Query<T>>(table: T, query: Exact<T, Q>): Promise<Table<RowOfQuery<T, Q>>> {
+    const response =
+        await this.request(withQuery(`/v1/${table}`, query as UrlQuery)) as unknown as Table<RowOfQuery<T, Q>>;
     this.heightMin = Math.min(this.heightMin, response.height ?? Infinity);
     return response;
   }
   /// Returns the first `count` rows of a table, following the pagination. Throws if there are more than `rowsMax`.
-  async firstRows(table: string, query: Conditions, count: number): Promise<Table> {
-    const all = await this.table(table, {...query, limit: Math.min(count, responseRowsMax)});
+  async firstRows<T extends TableName, Q extends Query<T>>(table: T, query: Exact<T, Q>, count: number):
+      Promise<Table<Row<T>>> {
+    const all = await this.table(table as AnyTable, {...query as UrlQuery, limit: Math.min(count, responseRowsMax)});
     let last = all;
     while (last.more && all.rows.length < count) {
       if (!last.next || all.rows.length >= rowsMax) throw new Error(translate('table_long', {count: all.rows.length}));
-      last = await this.request(`/v1/${last.next}`) as unknown as Table;
+      last = await this.request(`/v1/${last.next}`) as unknown as typeof all;
       all.rows.push(...last.rows);
     }
-    return {...all, rows: all.rows.slice(0, count), more: last.more || all.rows.length > count};
+    return {...all, rows: all.rows.slice(0, count) as Row<T>[], more: last.more || all.rows.length > count};
   }
   /// Returns a table's rows: one page if `query` has a limit, and otherwise all rows.
-  query(table: SmallTable, query?: Query): Promise<Row[]>;
-  query(table: string, query: BoundedQuery): Promise<Row[]>;
-  async query(table: string, query: Query = {}): Promise<Row[]> {
+  query<T extends SmallTable>(table: T): Promise<Row<T>[]>;
+  query<T extends TableName, Q extends Query<T>>(table: T, query: Exact<T, Q>&Bounded<T>): Promise<RowOfQuery<T, Q>[]>;
+  async query(table: AnyTable, query: UrlQuery = {}): Promise<unknown[]> {
     return ('limit' in query ? await this.table(table, query) : await this.firstRows(table, query, Infinity)).rows;
   }
   /// Returns the number of matching rows and the totals of their amounts.
-  async sums(table: string, query: Query = {}): Promise<Row> {
-    return (await this.query(table, {...query, sums: ''}))[0] ?? {};
+  async sums<T extends TableName, Q extends Query<T>>(table: T, query: Exact<T, Q>): Promise<Sum<T>> {
+    return (await this.query(table as AnyTable, {...query as UrlQuery, sums: ''}))[0] as Sum<T>?? {};
   }
 
   /// Returns an envelope's outcome, which is "final" if the ledger accepted it, and "unknown" if the node has no trace
@@ -255,17 +247,18 @@ export function setKey(ledger: Ledger, key: Key|undefined): void {
 }
 
 /// Returns all rows of any table. Call it only for a file that the user has asked for.
-export function tableToDownload(ledger: Ledger, table: string, query: Conditions = {}): Promise<Table> {
-  return ledger.firstRows(table, query, Infinity);
+export function tableToDownload<T extends TableName, Q extends Query<T>>(
+    ledger: Ledger, table: T, query: Exact<T, Q>): Promise<Table<Row<T>>> {
+  return ledger.firstRows<T, Q>(table, query, Infinity);
 }
 
 /// Returns the node's workbook of all certificates that the query selects. Throws Refusal.
-export function workbookToDownload(ledger: Ledger, table: string, query: Conditions): Promise<Uint8Array> {
+export function workbookToDownload(ledger: Ledger, table: TableName, query: UrlQuery): Promise<Uint8Array> {
   return fetchBytes(ledger, withQuery(`/v1/${table}`, {...query, format: 'xlsx'}));
 }
 
 /// Returns the node's CSV file of all rows that the query selects, with decimal carats. Throws Refusal.
-export function sheetToDownload(ledger: Ledger, table: string, query: Conditions): Promise<Uint8Array> {
+export function sheetToDownload(ledger: Ledger, table: TableName, query: UrlQuery): Promise<Uint8Array> {
   return fetchBytes(ledger, withQuery(`/v1/${table}`, {...query, format: 'sheet'}));
 }
 
@@ -291,15 +284,16 @@ export async function openStream(
   });
 }
 
-function withQuery(path: string, query: Conditions): string {
+/// Returns the address `path` with these query parameters.
+export function withQuery(path: string, query: UrlQuery = {}): string {
   const conditions = new URLSearchParams(
       Object.entries(query).flatMap(([name, values]) => [values].flat().map((value) => [name, String(value)])));
   return `${path}${conditions.toString() ? '?' : ''}${conditions}`;
 }
 
 /// Returns the URL of the console page that shows a table (pages/table.ts).
-export function tablePage(table: string, query: Query = {}): string {
-  return withQuery(`/table/${table}`, query);
+export function tablePage<T extends TableName, Q extends Query<T>>(table: T, query?: Exact<T, Q>): string {
+  return withQuery(`/table/${table}`, query as UrlQuery);
 }
 
 /// A request that gets 503 is repeated for about five seconds. The pauses grow, so that a busy node can recover.

@@ -9,6 +9,6 @@ export async function localizedNames(ledger: Ledger): Promise<Map<string, string
 }
 
 /// Like localizedNames(), for rows of the table `participants`.
-export function namesByCode(rows: Row[]): Map<string, string> {
+export function namesByCode(rows: Row<'participants'|'observers'>[]): Map<string, string> {
   return new Map(rows.map((row) => [String(row['code']), participantName(String(row['code']), String(row['name']))]));
 }

@@ -42,7 +42,8 @@ export async function printStatus(ledger: Ledger, number: string): Promise<Print
 }
 
 /// Returns when each original was printed, or undefined unless the user is an officer whose node logs those prints.
-export async function printTimes(ledger: Ledger, certificate: Row): Promise<string[]|undefined> {
+export async function printTimes(
+    ledger: Ledger, certificate: Row<'certificates'|'parcels'>): Promise<string[]|undefined> {
   if (!isOwnOfficer(ledger) || certificate['exporter'] !== ledger.status.participant) return undefined;
   const status = await printStatus(ledger, String(certificate['number']));
   return status === 'unlogged' ? undefined : status?.printed_at;

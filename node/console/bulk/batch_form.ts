@@ -4,7 +4,7 @@ import {SavedInput, Subject} from '../account/saved_input';
 import {OpenState} from '../api/bounded_queries';
 import {CompanyNames, Side} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
-import {Ledger, Row as Parcel} from '../api/ledger';
+import {Cell, Ledger, Row} from '../api/ledger';
 import {chipsIfAny} from '../concerns/chips';
 import {Assessments} from '../concerns/load';
 import {plainAmount, plainCount, typedList} from '../formats/values';
@@ -18,6 +18,8 @@ import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields'
 import {icon} from '../ui/icons';
 import {Column, dataTable} from '../ui/table';
 import {amount, TextKey, translate, translateCount} from '../words/words';
+
+type Parcel = Row<'parcels'>;
 
 export interface BatchKind {
   event: string;
@@ -61,18 +63,17 @@ export interface Entry {
 export const numberOf = ({parcel}: {parcel: Parcel}) => String(parcel['number']);
 
 /// Returns the column that identifies a certificate: its number, the other country, and the user's own trader.
-export function identityColumn<Row extends {parcel: Parcel}>({kind: {side}, countries, companies}: Batch): Column<Row> {
-  const cell = ({parcel}: Row) =>
+export function identityColumn<R extends {parcel: Parcel}>({kind: {side}, countries, companies}: Batch): Column<R> {
+  const cell = ({parcel}: R) =>
       [h('b', {class: 'whole'}, numberOf({parcel})),
        h('small', {}, countries.get(String(parcel[side === 'importer' ? 'exporter' : 'importer']))),
        h('small', {}, h('bdi', {}, companies.of(parcel, side)))];
   return {label: translate('batch_certificate'), isUnlabelled: true, cell};
 }
 
-const parcelsLine = (parcels: Parcel[string]) =>
-    parcels ? h('small', {}, translateCount('my_parcels', Number(parcels))) : null;
+const parcelsLine = (parcels: Cell) => parcels ? h('small', {}, translateCount('my_parcels', Number(parcels))) : null;
 
-export function declaredColumn<Row extends {parcel: Parcel}>(): Column<Row> {
+export function declaredColumn<R extends {parcel: Parcel}>(): Column<R> {
   return {
     label: translate('batch_declared'),
     isNumber: true,
@@ -81,9 +82,9 @@ export function declaredColumn<Row extends {parcel: Parcel}>(): Column<Row> {
 }
 
 /// Returns the column with the weight and the parcels that the importing trader reported.
-export function reportedColumn<Row extends {parcel: Parcel}>(): Column<Row> {
-  const cell = ({parcel}: Row): Child => {
-    const report = acknowledgementIn(parcel);
+export function reportedColumn<R extends {parcel: Parcel}>(): Column<R> {
+  const cell = ({parcel}: R): Child => {
+    const report = acknowledgementIn(parcel, 'acknowledgement_');
     if (!report) return h('span', {class: 'soft'}, translate('not_reported'));
     return [amount(report.centicarats), parcelsLine(report.parcels)];
   };

@@ -1,6 +1,6 @@
 // Upload of an office's register (spreadsheet). The node or the local console parses it like `kimberlite import`, and
 // the user resolves any ambiguities. Each row is dry-run and shown before anything is signed.
-import {Ledger, Row as Participant} from '../api/ledger';
+import {Ledger, Row as TableRow} from '../api/ledger';
 import {namesByCode} from '../api/participant_names';
 import {afterPriceWarning} from '../forms/price_warning';
 import {mayWriteOff} from '../records/write_offs';
@@ -61,7 +61,7 @@ class RegisterImport {
 
   constructor(
       private readonly ledger: Ledger, private readonly register: Register,
-      private readonly participants: Participant[]) {}
+      private readonly participants: TableRow<'participants'>[]) {}
 
   private get party(): string {
     return this.ledger.key?.party ?? '';

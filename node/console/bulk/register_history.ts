@@ -1,5 +1,5 @@
 // Sums up how a register compares with what partners recorded before the user's government connected.
-import {Ledger, Refusal} from '../api/ledger';
+import {Ledger, Refusal, tablePage} from '../api/ledger';
 import {printedNumberOf} from '../formats/codes';
 import {hundredths} from '../proof/wire';
 import {certificateLink} from '../records/certificate_link';
@@ -90,7 +90,9 @@ export function historyCard(ledger: Ledger, rows: Row[], onlyOnLedger: string[]|
         hasReceipts ? h('p', {}, translate('register_history_receipts')) : null,
         issues ? h('p', {}, translate('register_history_ship')) : null, missing,
         h('p', {class: 'noprint'},
-          link(`/table/before_connecting?participant=${ledger.key?.party ?? ''}`, translate('register_history_all'))))
+          link(
+              tablePage('before_connecting', {participant: ledger.key?.party ?? ''}),
+              translate('register_history_all'))))
   ]);
   element.classList.add('paper-history');
   return element;

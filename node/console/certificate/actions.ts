@@ -16,7 +16,7 @@ import {remainingOf} from './details';
 
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
 /// A re-export's proof has no related records, because they would give its suppliers and their prices to the receiver.
-async function saveProof(ledger: Ledger, {number, basis}: Row): Promise<void> {
+async function saveProof(ledger: Ledger, {number, basis}: Row<'certificates'>): Promise<void> {
   const proof = await fetchProof(ledger, `certificate/${number}`, basis !== 'reexport');
   const name = `${number}.kimberlite-proof`;
   await reportDownload(name);
@@ -24,7 +24,7 @@ async function saveProof(ledger: Ledger, {number, basis}: Row): Promise<void> {
 }
 
 /// Of a recorded certificate, only the receipt can be printed.
-function printLinks({number, printed_number: printed, received}: Row, hasButton: boolean): Child[] {
+function printLinks({number, printed_number: printed, received}: Row<'certificates'>, hasButton: boolean): Child[] {
   return [
     printed || hasButton ? null : link(`/paper/${number}`, translate('print_certificate')),
     received ? link(`/paper/${number}?receipt`, translate('print_receipt')) : null
@@ -32,12 +32,12 @@ function printLinks({number, printed_number: printed, received}: Row, hasButton:
 }
 
 /// The issuing office needs the paper until the goods have arrived, so its link is not hidden in the menu.
-function printButton({key}: Ledger, {number, state, issuing_body: office}: Row): HTMLElement|null {
+function printButton({key}: Ledger, {number, state, issuing_body: office}: Row<'certificates'>): HTMLElement|null {
   if (key?.kind !== 'body' || key.holder !== office || !['issued', 'shipped'].includes(String(state))) return null;
   return h('a', {href: `/paper/${number}`, class: 'btn'}, translate('print_certificate'));
 }
 
-function issuingLinks(ledger: Ledger, certificate: Row): Child[] {
+function issuingLinks(ledger: Ledger, certificate: Row<'certificates'>): Child[] {
   const {party, exporting} = ledger.key ?? {};
   const {number, exporter, importer, state, printed_number: printed} = certificate;
   const isInStock = importer === party && String(state).startsWith('confirmed') && remainingOf(certificate) > 0 &&
@@ -51,7 +51,7 @@ function issuingLinks(ledger: Ledger, certificate: Row): Child[] {
 }
 
 /// A second acknowledgement corrects the first.
-function withCorrectionLabel({next, actions}: Actions, certificate: Row): Actions {
+function withCorrectionLabel({next, actions}: Actions, certificate: Row<'certificates'>): Actions {
   if (!certificate['acknowledgement_at']) return {next, actions};
   const label = translate('do_correct_acknowledgement');
   return {next, actions: actions.map((action) => action.event === 'receipt.acknowledge' ? {...action, label} : action)};

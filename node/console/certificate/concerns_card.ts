@@ -19,9 +19,9 @@ export function holdOffer({certificate, assessment: {concerns: [worst]}, actions
 }
 
 /// Renders the facts that belong to a concern, but are not part of it.
-function detailOf({certificate, checked = {}}: Contents, {code, source}: Concern): Child {
+function detailOf({certificate, checked}: Contents, {code, source}: Concern): Child {
   if (source) return null;
-  if (code === 'presented_twice') return recordList(checked);
+  if (code === 'presented_twice') return recordList(checked ?? {});
   if (code === 'disputed') return h('p', {}, translate('dispute_waiting'));
   const {contest_responded: time, contest_response: response} = certificate;
   if (code !== 'contested' || !time) return null;

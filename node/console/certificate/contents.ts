@@ -13,22 +13,23 @@ import {loadShares} from '../custody/load_chain';
 import {Share} from '../proof/chain';
 import {acknowledgementIn, Measured} from '../records/comparison';
 import {namesOf} from '../records/notes';
-import {loadCertificate} from '../records/origins';
+import {Certificate, loadCertificate} from '../records/origins';
 import {Actions, actionsOn} from '../signing/actions';
 import {translate} from '../words/words';
 
 import {withRecording} from './recording';
 
 export interface Contents {
-  stored: Row;       ///< the row as the node sent it, which is compared with the proof
-  certificate: Row;  ///< the row with its `seals` as text, and with the dollars that the local console can decrypt
-  goods: Row[];      ///< one row per HS code
-  steps: Row[];      ///< the history, oldest first
-  duties: Row[];     ///< the user's own participant's pending tasks for this certificate
-  checked: Row|undefined;  ///< the public check, if the number was presented twice
+  stored: Certificate;  ///< the row as the node sent it, which is compared with the proof
+  certificate:
+      Certificate;  ///< the row with its `seals` as text, and with the dollars that the local console can decrypt
+  goods: Row<'certificates_hs'>[];  ///< one row per HS code
+  steps: Row<'history'>[];          ///< the history, oldest first
+  duties: Row<'today'>[];           ///< the user's own participant's pending tasks for this certificate
+  checked: Row<'check'>|undefined;  ///< the public check, if the number was presented twice
   assessment: Assessment;
-  duplicateReports: Row[];  ///< rows of `incidents_reports`
-  duplicateAnswers: Row[];  ///< rows of `incidents_answers`
+  duplicateReports: Row<'incidents_reports'>[];  ///< rows of `incidents_reports`
+  duplicateAnswers: Row<'incidents_answers'>[];  ///< rows of `incidents_answers`
   actions: Actions;
   values: CertificateValues;
   shares: Share[];
@@ -39,13 +40,13 @@ export interface Contents {
   companies: CompanyNames;
 }
 
-async function earlierReports(ledger: Ledger, number: string, steps: Row[]): Promise<Measured[]> {
+async function earlierReports(ledger: Ledger, number: string, steps: Row<'history'>[]): Promise<Measured[]> {
   if (steps.filter(({event}) => event === 'receipt.acknowledge').length < 2) return [];
   const rows = await ledger.query('certificates_earlier_acknowledgements', {key: number, order: 'entry'});
   return rows.flatMap((row) => acknowledgementIn(row, '') ?? []);
 }
 
-async function ownDuties(ledger: Ledger, number: string): Promise<Row[]> {
+async function ownDuties(ledger: Ledger, number: string): Promise<Row<'today'>[]> {
   const {key} = ledger;
   return key && key.kind !== 'trader' ? optional(ledger.query('today', {participant: key.party, about: number}), []) :
                                         [];
@@ -69,8 +70,7 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
   const ownKeys = [...steps, ...proposers]
                       .filter(({by, public_key: key}) => key && by === ledger.key?.party)
                       .map(({public_key: key}) => String(key));
-  const incidentRows = (table: string) =>
-      stored['second_papers'] ? optional(ledger.query(table, {key: number}), []) : [];
+  const incidentRows = <R>(load: () => Promise<R[]>) => stored['second_papers'] ? optional(load(), []) : [];
   const [shares, [checked], revealed, officers, earlier, duties, companies, sentRemarks, reports, answers, former] =
       await Promise.all([
         optional(loadShares(ledger, number), []),
@@ -81,8 +81,8 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
         ownDuties(ledger, number),
         loadCompanyNames(ledger, [stored]),
         isOwnOfficer(ledger) || isOwnTrader(ledger) ? optional(remarks(ledger, number), []) : [],
-        incidentRows('incidents_reports'),
-        incidentRows('incidents_answers'),
+        incidentRows(() => ledger.query('incidents_reports', {key: number})),
+        incidentRows(() => ledger.query('incidents_answers', {key: number})),
         formerImporters(ledger, stored),
       ]);
   const participants = namesByCode(participantRows);

@@ -1,6 +1,6 @@
 // The card with a certificate's parties, goods, value and dates, for comparison with the printed certificate.
 import {Side} from '../api/company_names';
-import {Ledger, Row} from '../api/ledger';
+import {Cell, Ledger, Row} from '../api/ledger';
 import {hasStop} from '../concerns/concern';
 import {nameButton} from '../forms/name_form';
 import {originsIn, originsText, territoryName} from '../records/origins';
@@ -28,7 +28,7 @@ function party(ledger: Ledger, {certificate, companies, participants}: Contents,
 }
 
 /// Returns null if the user may not see this value. With plaintext values, that applies to observers.
-function value({values}: Contents, role: 'declared'|'received', cents: Row[string], centicarats: Row[string]): Child {
+function value({values}: Contents, role: 'declared'|'received', cents: Cell, centicarats: Cell): Child {
   const hidden = values.hiddenText(role);
   if (hidden) return [icon('lock'), ' ', hidden];
   if (!cents) return null;
@@ -38,18 +38,18 @@ function value({values}: Contents, role: 'declared'|'received', cents: Row[strin
   return [dollars(cents), price];
 }
 
-function goodsLine(row: Row): HTMLElement {
+function goodsLine(row: Row<'certificates_hs'>): HTMLElement {
   return h('li', {}, translateName(String(row['hs'])), h('small', {}, carats(row['weight_centicarats'])));
 }
 
 /// Returns what is left of a confirmed import, in hundredths of a carat.
-export function remainingOf(certificate: Row): number {
-  const weight = (name: string) => Number(certificate[`${name}_centicarats`] ?? 0);
+export function remainingOf(certificate: Row<'certificates'>): number {
+  const weight = (name: 'received'|'drawn'|'written_off') => Number(certificate[`${name}_centicarats`] ?? 0);
   return weight('received') - weight('drawn') - weight('written_off');
 }
 
 /// Accounts for the carats of an import if some were written off.
-function writeOffFacts(certificate: Row): [string, Child][] {
+function writeOffFacts(certificate: Row<'certificates'>): [string, Child][] {
   const {drawn_centicarats: drawn = 0, written_off_centicarats: writtenOff} = certificate;
   if (!writtenOff) return [];
   return [
@@ -63,7 +63,7 @@ export function detailsCard(ledger: Ledger, contents: Contents): HTMLElement {
   const {certificate, goods, participants, assessment} = contents;
   const isSound = !hasStop(assessment) && !cancelledStates.includes(String(certificate['state']));
   const {received, vouched_by: voucher = 'exporter', receipt_vouched_by: receiptVoucher = 'importer'} = certificate;
-  const related = (number: Row[string]) => number ? h('a', {href: `/certificate/${number}`}, number) : null;
+  const related = (number: Cell) => number ? h('a', {href: `/certificate/${number}`}, number) : null;
   return card(translate('details_title'), [
     facts([
       [translate('details_exporter'), party(ledger, contents, 'exporter')],

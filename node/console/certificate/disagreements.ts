@@ -1,7 +1,7 @@
 // What a trader has told the office about a shipment: a closed dispute on the ledger, and remarks on the office's own
 // node.
 import {SavedInput} from '../account/saved_input';
-import {Ledger, Row} from '../api/ledger';
+import {Cell, Ledger, Row} from '../api/ledger';
 import {closeRemark, isOwnOfficer, Remark} from '../api/office';
 import {Child, h, replace} from '../ui/dom';
 import {field, FieldError, formCard} from '../ui/fields';
@@ -12,11 +12,11 @@ import {moment, translate} from '../words/words';
 
 import {Contents} from './contents';
 
-const quoted = (text: Row[string]) => h('q', {dir: 'auto'}, text);
+const quoted = (text: Cell) => h('q', {dir: 'auto'}, text);
 
 /// Renders a dispute of the receipt with the office's decision, or returns null if none is closed. An open dispute is a
 /// concern.
-export function closedDispute(certificate: Row): HTMLElement|null {
+export function closedDispute(certificate: Row<'certificates'>): HTMLElement|null {
   const {dispute_at: raised, dispute_closed: closed, dispute_closed_by: office = ''} = certificate;
   if (!closed) return null;
   return h(

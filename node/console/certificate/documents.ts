@@ -1,5 +1,5 @@
 // The card with the files that a certificate cites: its scans, and the evidence of its notes.
-import {Ledger, Row} from '../api/ledger';
+import {Cell, Ledger, Row} from '../api/ledger';
 import {Citing, documentRows, linkForDigest} from '../documents/records';
 import {Child, h} from '../ui/dom';
 import {card} from '../ui/layout';
@@ -9,10 +9,10 @@ import {translate} from '../words/words';
 const notesMax = 20;
 
 /// Returns null if the certificate cites no file. Throws Refusal.
-export async function documentsCard(ledger: Ledger, certificate: Row): Promise<Child> {
+export async function documentsCard(ledger: Ledger, certificate: Row<'certificates'>): Promise<Child> {
   if (!ledger.hasDocuments) return null;
   const number = String(certificate['number']);
-  const item = async (title: Child, digest: Row[string], citing: Citing = {record: `certificate/${number}`}) => digest ?
+  const item = async (title: Child, digest: Cell, citing: Citing = {record: `certificate/${number}`}) => digest ?
       h('li', {}, h('p', {}, title), h('div', {class: 'cited'}, await linkForDigest(ledger, String(digest), citing)),
         h('code', {dir: 'ltr'}, digest)) :
       null;

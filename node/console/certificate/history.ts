@@ -1,6 +1,6 @@
 // The card with a certificate's events, corrections, undone steps and changes of names, newest first.
 import {Correction} from '../api/corrections';
-import {Row} from '../api/ledger';
+import {Cells, Row} from '../api/ledger';
 import {ForeignParty, NameChange} from '../api/office';
 import {certificateLink} from '../records/certificate_link';
 import {measurementIn, measurementText} from '../records/comparison';
@@ -13,7 +13,7 @@ import {capitalized, carats, historyLabel, moment, translate} from '../words/wor
 
 import {Contents} from './contents';
 
-function signer({participants, officers, companies, certificate}: Contents, step: Row): Child {
+function signer({participants, officers, companies, certificate}: Contents, step: Entry['step']): Child {
   const {by, holder, public_key: key} = step;
   const side = (['exporter', 'importer'] as const)
                    .find((one) => holder && by === certificate[one] && holder === certificate[`${one}_trader`]);
@@ -32,7 +32,7 @@ function signer({participants, officers, companies, certificate}: Contents, step
 }
 
 interface Entry {
-  step: Row;
+  step: Partial<Row<'history'>&Cells<'officer'>>;
   label: string;
   details?: Child;
   isUndone?: boolean;
@@ -73,7 +73,7 @@ function nameEntry({companies, officers}: Contents, change: NameChange): Entry {
 }
 
 /// A replacement and its lost certificate both have the step `cert.replace`. It is the replacement's first.
-function stepEntry({certificate, steps}: Contents, step: Row): Entry {
+function stepEntry({certificate, steps}: Contents, step: Row<'history'>): Entry {
   const label = historyLabel(String(step['event']));
   if (step['event'] !== 'cert.replace') return {step, label};
   const other = step === steps[0] ? 'replaces' : 'replaced_by';
@@ -105,10 +105,12 @@ function entry(contents: Contents, {step, label, details, isUndone, isAutomatic}
 export function historyCard(contents: Contents): HTMLElement {
   const {steps, duplicateReports, duplicateAnswers, actions: {corrections}} = contents;
   const applied = [...corrections?.applied ?? []].reverse();
-  const isListed = ({correction, event}: Row) => applied.some(({id, action}) => id === correction && action === event);
+  const isListed = ({correction, event}: Row<'history'>) =>
+      applied.some(({id, action}) => id === correction && action === event);
   // Entries can have the same time, so the steps that follow the latest correction must stay behind it.
   const afterLatest = steps.map(isListed).lastIndexOf(true) + 1;
-  const entriesOf = (some: Row[]) => some.filter((step) => !isListed(step)).map((step) => stepEntry(contents, step));
+  const entriesOf = (some: Row<'history'>[]) =>
+      some.filter((step) => !isListed(step)).map((step) => stepEntry(contents, step));
   // The reports of a duplicate and their answers are in the number's incident record, and not in the certificate's.
   const all: Entry[] = [
     ...entriesOf(steps.slice(0, afterLatest)), ...applied.flatMap((one) => correctionEntries(contents, one)),
@@ -119,7 +121,7 @@ export function historyCard(contents: Contents): HTMLElement {
         ({by, text, at}) => ({step: {by, cause: text, at}, label: translate('history_duplicate_answer')})),
     ...contents.companies.changes(contents.certificate).map((change) => nameEntry(contents, change))
   ];
-  const timeOf = ({step}: {step: Row}) => Date.parse(String(step['at']));
+  const timeOf = ({step}: Entry) => Date.parse(String(step['at']));
   all.sort((one, other) => timeOf(one) - timeOf(other)).reverse();
   return card(
       translate('history'),

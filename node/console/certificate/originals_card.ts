@@ -6,7 +6,7 @@ import {card} from '../ui/layout';
 import {moment, translate} from '../words/words';
 
 /// Returns null if the user can see no logged print. Throws Refusal.
-export async function originalsCard(ledger: Ledger, certificate: Row): Promise<Child> {
+export async function originalsCard(ledger: Ledger, certificate: Row<'certificates'>): Promise<Child> {
   const times = await printTimes(ledger, certificate);
   if (!times?.length) return null;
   const items =

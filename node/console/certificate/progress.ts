@@ -1,5 +1,5 @@
 // The card that shows how far a shipment has come, what happens next, and the user's actions.
-import {Ledger, Row} from '../api/ledger';
+import {Cell, Ledger, Row} from '../api/ledger';
 import {hasStop} from '../concerns/concern';
 import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
@@ -13,7 +13,7 @@ const releasingEvents = ['cert.coapprove', 'cert.ship', 'receipt.confirm', 'rece
 
 interface Stage {
   label: string;
-  date: Row[string];
+  date: Cell;
   status: 'done'|'stopped'|'ahead';
 }
 
@@ -28,7 +28,7 @@ function stagesOf({certificate, steps}: Contents): Stage[] {
   const isImported = state.startsWith('confirmed');
   // The ledger assumes the date of shipment of a recorded certificate, and an office need not record an arrival.
   const shipped = certificate['printed_number'] ? undefined : certificate['ship_date'] ?? certificate['shipped'];
-  const course: [string, Row[string], unknown][] = [
+  const course: [string, Cell, unknown][] = [
     [translate('stage_issued'), certificate['issue_date'], true],
     [translate('stage_shipped'), shipped, certificate['shipped'] ?? certificate['printed_number']],
     [translate('stage_arrived'), certificate['arrived'], certificate['arrived'] ?? (received || state === 'held')],
@@ -51,7 +51,7 @@ function stageItem({label, date, status}: Stage): HTMLElement {
       h('b', {}, label), h('small', {}, status === 'ahead' ? translate('stage_not_yet') : day(date)));
 }
 
-function deadline(duty: Row|undefined): Child {
+function deadline(duty: Row<'today'>|undefined): Child {
   if (!duty?.['due']) return null;
   const date = day(duty['due']);
   return [

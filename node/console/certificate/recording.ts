@@ -29,7 +29,7 @@ function withoutLineAmounts(values: Fields): Fields {
 /// Adapts the actions on a certificate to recording. `unconnected` maps the code of each participant that is not
 /// connected to its name.
 export function withRecording(
-    {actions, ...rest}: Actions, certificate: Row, unconnected: Map<string, string>): Actions {
+    {actions, ...rest}: Actions, certificate: Row<'certificates'>, unconnected: Map<string, string>): Actions {
   const adapted = (action: Action): Action => {
     const {event, values} = action;
     for (const side of ['exporter', 'importer'] as const) {

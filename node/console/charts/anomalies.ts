@@ -1,6 +1,6 @@
 // Shows the anomalies as translated sentences, most severe first, each with a link to its subject.
 import {correctionPage} from '../api/corrections';
-import {Ledger, Query, Refusal, Row, tablePage} from '../api/ledger';
+import {ColumnName, Ledger, Refusal, Row, Selected, tablePage} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {certificateLink} from '../records/certificate_link';
 import {Child, h, link, replace} from '../ui/dom';
@@ -20,46 +20,46 @@ const linesPerIndicatorMax = 5;
 const rowsPerQueryMax = 1_000;
 
 interface Anomaly {
-  row: Row;
-  indicator: Row;
+  row: Row<'anomalies'>;
+  indicator: Row<'indicators'>;
   cases: number;  ///< how many rows are the same as this one
 }
 
 /// Returns the anomaly's value divided by the threshold of its severity level, or 0 if that threshold is 0.
-function excess(row: Row, indicator: Row): number {
-  const threshold = Number(indicator[String(row['level'])]);
+function excess(row: Row<'anomalies'>, indicator: Row<'indicators'>): number {
+  const threshold = Number(indicator[row['level'] as keyof typeof indicator]);
   return threshold > 0 ? Math.abs(Number(row['value'])) / threshold : 0;
 }
 
-/// The anomaly indicators whose subject is a lot or an office. Each maps to the table and column that the subject's
-/// link searches.
-const subjectTables: Partial<Record<string, [table: string, column: string]>> = {
-  A04: ['lots', 'lot'],
-  A16: ['certificates', 'receiving_body'],
-  A27: ['certificates', 'issuing_body'],
+/// The anomaly indicators whose subject is a lot or an office. Each maps to the address of the subject's rows.
+const subjectPages: Partial<Record<string, (subject: string) => string>> = {
+  A04: (lot) => tablePage('lots', {lot}),
+  A16: (office) => tablePage('certificates', {receiving_body: office}),
+  A27: (office) => tablePage('certificates', {issuing_body: office}),
 };
 
-function subjectLink(row: Row, nameOf: (code: string) => string): Child {
+function subjectLink(row: Row<'anomalies'>, nameOf: (code: string) => string): Child {
   const subject = String(row['subject']);
   if (isCertificateId(subject)) return certificateLink(subject);
   if (/^[A-Z]{2}$/.test(subject)) return link(`/participant/${subject}`, nameOf(subject));
   const [participant = '', partner] = subject.split('/');
   if (partner) {
-    const flow: Query = {flow: 'export', participant, partner, year: String(row['period']).slice(0, 4)};
+    const flow = {flow: 'export', participant, partner, year: String(row['period']).slice(0, 4)};
     return link(tablePage('flows', flow), `${nameOf(participant)} → ${nameOf(partner)}`);
   }
-  const [table, column] = subjectTables[String(row['indicator'])] ?? [];
-  return table && column ? link(tablePage(table, {[column]: subject}), subject) : subject;
+  const page = subjectPages[String(row['indicator'])];
+  return page ? link(page(subject), subject) : subject;
 }
 
 /// The columns of `anomalies` that hold certificate numbers.
-const numberColumns = ['first_number', 'last_number'];
+const numberColumns: ColumnName<'anomalies'>[] = ['first_number', 'last_number'];
 /// The columns of the table `anomalies` that hold single values. The English sentence in the column `detail` contains
 /// the same values.
-export const figureColumns = ['observed', 'baseline', 'sample_size', 'missing_carats', ...numberColumns];
+export const figureColumns: typeof numberColumns =
+    ['observed', 'baseline', 'sample_size', 'missing_carats', ...numberColumns];
 
 /// For each indicator, the columns that fill {first}, {second} and {third} in its translated sentence.
-const placeholderColumns: Partial<Record<string, string[]>> = {
+const placeholderColumns: Partial<Record<string, ColumnName<'anomalies'>[]>> = {
   A01: ['baseline', 'observed'],
   A02: ['baseline', 'observed'],
   A03: ['observed', 'baseline'],
@@ -120,7 +120,7 @@ function reportedFigure(quantity: string): string {
 const isolated = (text: string) => `\u2066${text}\u2069`;
 
 /// Returns the translated sentence for an anomaly, or the node's English text if no translation fits.
-function sentence(row: Row, indicator: Row): string {
+function sentence(row: Row<'anomalies'>, indicator: Row<'indicators'>): string {
   const [name, quantity] = [String(row['indicator']), String(row['quantity'])];
   const columns = placeholderColumns[name] ?? [];
   const [first = '', second = '', third = ''] =
@@ -136,14 +136,14 @@ function sentence(row: Row, indicator: Row): string {
 }
 
 /// Returns the number of confidential values that a price indicator could not include, as a sentence, or "".
-function leftOut({detail}: Row): string {
+function leftOut({detail}: Row<'anomalies'>): string {
   const omitted = /; confidential values left out: (\d+)$/.exec(String(detail))?.[1];
   return omitted ? ` ${translate('odd_left_out', {count: count(omitted)})}` : '';
 }
 
 /// Renders what tells an anomaly from others with the same subject, period and sentence. For these indicators, the
 /// column `detail` begins with that origin or id.
-function distinction({indicator, detail}: Row, nameOf: (code: string) => string): Child {
+function distinction({indicator, detail}: Row<'anomalies'>, nameOf: (code: string) => string): Child {
   const [id] = /^[\w-]+/.exec(String(detail ?? '')) ?? [];
   if (!id) return null;
   if (indicator === 'A18')
@@ -153,7 +153,7 @@ function distinction({indicator, detail}: Row, nameOf: (code: string) => string)
 }
 
 /// Merges equal rows, such as those of goods that came back by two routes.
-function counted(rows: Row[], indicator: Row): Anomaly[] {
+function counted(rows: Row<'anomalies'>[], indicator: Row<'indicators'>): Anomaly[] {
   const all = new Map<string, Anomaly>();
   for (const row of rows) {
     const key = JSON.stringify(row);
@@ -175,7 +175,7 @@ function line({row, indicator, cases}: Anomaly, nameOf: (code: string) => string
 /// Fetches the anomalies of one indicator (type of anomaly). `more` is true if the list is incomplete or the query
 /// timed out.
 async function fetchAnomalies(
-    ledger: Ledger, indicator: string, {participant}: Query): Promise<{rows: Row[], more: boolean}> {
+    ledger: Ledger, indicator: string, {participant}: Selected): Promise<{rows: Row<'anomalies'>[], more: boolean}> {
   try {
     return await ledger.table(
         'anomalies', {indicator, ...participant ? {party: participant} : {}, limit: rowsPerQueryMax});
@@ -186,7 +186,7 @@ async function fetchAnomalies(
   }
 }
 
-function isInYear({year}: Query, row: Row): boolean {
+function isInYear({year}: Selected, row: Row<'anomalies'>): boolean {
   const period = String(row['period'] ?? '');
   return !year || !period || period.startsWith(String(year));
 }
@@ -196,7 +196,7 @@ function mostSevere(found: Anomaly[]): Anomaly[] {
   const rank = ({row}: Anomaly) => levels.indexOf(String(row['level']));
   const sorted =
       [...found].sort((a, b) => rank(a) - rank(b) || excess(b.row, b.indicator) - excess(a.row, a.indicator));
-  const seen = new Map<Row, number>();
+  const seen = new Map<Row<'indicators'>, number>();
   const chosen = sorted.filter(({indicator}) => {
     const before = seen.get(indicator) ?? 0;
     seen.set(indicator, before + 1);
@@ -208,7 +208,7 @@ function mostSevere(found: Anomaly[]): Anomaly[] {
 /// Renders the anomalies into `place`, and updates the list as results arrive. It queries each indicator separately,
 /// because on a large ledger one indicator can fill the limit of 1,000 rows.
 export async function showAnomalies(
-    ledger: Ledger, place: HTMLElement, choice: Query, nameOf: (code: string) => string): Promise<void> {
+    ledger: Ledger, place: HTMLElement, choice: Selected, nameOf: (code: string) => string): Promise<void> {
   const found: Anomaly[] = [];
   const partly: string[] = [];
   const list = h('ul', {class: 'list anomalies'});

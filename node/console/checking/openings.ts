@@ -38,15 +38,16 @@ export function revealRecord(record: Fields, chainId: string, seeds: Seeds): Fie
 
 /// A certificate's rows in the tables `certificates` and `certificates_hs`.
 export interface CertificateRows {
-  certificate: Row;
-  kinds: Row[];
+  certificate: Row<'certificates'>;
+  kinds: Row<'certificates_hs'>[];
 }
 
 /// Returns the rows with the dollars of a record from revealRecord(). Dollars that the record lacks become undefined.
 export function withDollarsOf(record: Fields, {certificate, kinds}: CertificateRows): CertificateRows {
   const cents = (usd: Json|undefined) => usd === undefined ? undefined : String(hundredths(String(usd)));
   // The rules allow only one line for each HS code.
-  const lineOf = (row: Row) => ((record['hs'] ?? []) as Fields[]).find(({hs}) => hs === String(row['hs']));
+  const lineOf = (row: Row<'certificates_hs'>) =>
+      ((record['hs'] ?? []) as Fields[]).find(({hs}) => hs === String(row['hs']));
   return {
     certificate:
         {...certificate, value_cents: cents(record['usd']), received_value_cents: cents(record['received_usd'])},

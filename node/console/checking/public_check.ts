@@ -1,6 +1,6 @@
 // The public check of a certificate number. It shows the verdict, and the values that a genuine printed certificate
 // must have.
-import {Ledger, Query, Row} from '../api/ledger';
+import {Cell, Ledger, Query, Row} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {hasStop} from '../concerns/concern';
 import {concernList, uncheckedLine} from '../concerns/panel';
@@ -29,8 +29,9 @@ const copies: Record<string, TextKey> = {
 
 /// Renders the form for the weight on the printed certificate, of which the node reveals only whether it matches the
 /// ledger. Unless `current` is 0, it also asks for the revision, which an amended certificate needs.
-function copyForm(stated: Query, current: number, compare: (typed: Query) => Promise<void>): HTMLElement {
-  const input = (id: string, value: Row[string], required: boolean) =>
+function copyForm(
+    stated: Query<'check'>, current: number, compare: (typed: Query<'check'>) => Promise<void>): HTMLElement {
+  const input = (id: string, value: Cell, required: boolean) =>
       h('input', {id, name: id, value, inputmode: 'decimal', autocomplete: 'off', required});
   const weight = input('weight', stated['carats'], current < 2);
   const revision = input('revision', stated['revision'], current > 1);
@@ -50,7 +51,7 @@ function copyForm(stated: Query, current: number, compare: (typed: Query) => Pro
 }
 
 /// Renders the results for the stated revision and weight in a row of /v1/check, which a worse verdict would hide.
-function comparisons({revision = 0, copy, weight}: Row): Child {
+function comparisons({revision = 0, copy, weight}: Row<'check'>): Child {
   const isNotable = Number(revision) > 1 || copy === 'altered';
   return [
     isNotable ? h('p', {}, translate(copies[String(copy)] ?? 'copy_latest', {revision})) : null,
@@ -60,7 +61,7 @@ function comparisons({revision = 0, copy, weight}: Row): Child {
 
 /// Renders advice for the holder of an import receipt, if the row of /v1/check is about a certificate that has or had
 /// one. The verdict's instruction is meant only for border officers.
-export function receiptHint({receipt = 'none', id}: Row): HTMLElement|null {
+export function receiptHint({receipt = 'none', id}: Row<'check'>): HTMLElement|null {
   if (receipt === 'none') return null;
   return h('p', {}, translate('receipt_holder'), ' ', h('a', {href: `/receipt/#${id}`}, translate('receipt_verify')));
 }
@@ -81,7 +82,7 @@ export async function showChecked(
   const rescan = code.isIncomplete ? h('p', {class: 'order'}, translate('code_unreadable')) : null;
   // The row has a revision only if the network's rules have them.
   const copy = row['revision'] ? scanned?.revision ? {revision: scanned.revision} : code.copy : undefined;
-  const draw = async(stated?: Query): Promise<void> => {
+  const draw = async(stated?: Query<'check'>): Promise<void> => {
     const [result, assessment, changes] = stated ? await loadCheck(ledger, {number, ...stated}) : first;
     const {concerns, unchecked, failed} = assessment;
     // Without these texts, concerns appear in the node's English.
@@ -97,7 +98,7 @@ export async function showChecked(
     const id = result['id'];
     // Signed values that are outdated or were never in effect are not what the paper must show.
     const signed = ['corrected', 'not_in_effect'].includes(String(result['copy'])) ? null : code.below;
-    const compare = (typed: Query) => draw({...typed, ...copy});
+    const compare = (typed: Query<'check'>) => draw({...typed, ...copy});
     const current = Number(result['revision'] ?? 0);
     const form = id && code.asksWeight ? copyForm(stated ?? {}, copy ? 0 : current, compare) : null;
     const isAmended = current > 1;

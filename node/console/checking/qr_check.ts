@@ -19,7 +19,7 @@ export interface QrCheckResult {
   receipt?: boolean;       ///< true if the code is from a receipt, which was then not checked
   isIncomplete?: boolean;  ///< true if the code is truncated
   asksWeight?: boolean;    ///< true if the user must type the printed weight to compare it
-  copy?: Query;            ///< the parameters of /v1/check that identify the printed revision
+  copy?: Query<'check'>;   ///< the parameters of /v1/check that identify the printed revision
   below: Child[];
 }
 
@@ -78,7 +78,7 @@ export function signedValues(
 
 /// Checks a QR code without an envelope. It takes the details from the certificate's record, if the user may read it.
 export async function checkUnsignedCode(
-    ledger: Ledger, {id}: Row, known: Map<string, string>, later: Change[]): Promise<QrCheckResult> {
+    ledger: Ledger, {id}: Row<'check'>, known: Map<string, string>, later: Change[]): Promise<QrCheckResult> {
   const record = id && await readableRecord(ledger, id);
   if (!record || record['printed_number']) return {asksWeight: true, below: []};
   for (const {field} of later) record[field] = null;
@@ -123,7 +123,7 @@ async function corrected(ledger: Ledger, schema: Schema, payload: QrPayload): Pr
 /// accepted it. The row `checked` is the node's /v1/check result for the certificate number. An accepted amendment may
 /// be a mere proposal, so the caller must still ask the node about `copy`.
 export async function checkQrCode(
-    ledger: Ledger, code: ScannedCode, checked: Row, known: Map<string, string>,
+    ledger: Ledger, code: ScannedCode, checked: Row<'check'>, known: Map<string, string>,
     later: Change[]): Promise<QrCheckResult> {
   const {network_name: network, chain_id: chainId, progressing} = ledger.status;
   const schema = await ledger.schema();

@@ -5,7 +5,7 @@
 // base64url without padding, and the seed opens the envelope's confidential value.
 import * as v1 from 'generated/shapes';
 
-import {fetchBytes, Ledger, Row, unlessRefused} from '../api/ledger';
+import {Cell, fetchBytes, Ledger, unlessRefused} from '../api/ledger';
 import {printedNumberOf} from '../formats/codes';
 import {envelopeTag} from '../keys/keys';
 import {decodeEvent} from '../proof/decode';
@@ -40,7 +40,7 @@ async function entry(ledger: Ledger, index: number): Promise<Uint8Array> {
 /// Returns the envelope with the event named `action` for this certificate, and with the id `envelopeId` if that is
 /// given. Returns undefined if there is none, if it also has other events, or if the user may not read the log.
 export async function ownEnvelope(
-    ledger: Ledger, number: string, action: QrEventName, envelopeId?: Row[string]): Promise<Uint8Array|undefined> {
+    ledger: Ledger, number: string, action: QrEventName, envelopeId?: Cell): Promise<Uint8Array|undefined> {
   const [issue] =
       await ledger.query('events', {number, action, ...envelopeId ? {envelope_id: envelopeId} : {}, limit: 1});
   if (!issue) return undefined;

@@ -1,6 +1,6 @@
 // The verdict on a printed certificate: whether goods may travel on it now. The node checks the number (/v1/check), the
 // browser checks the QR code, and the worse result is shown.
-import {Row} from '../api/ledger';
+import {Cell, Row} from '../api/ledger';
 import {Schema, VerdictWords} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {day, moment, translate, translateSchemaText} from '../words/words';
@@ -14,19 +14,19 @@ export interface Verdict extends Omit<VerdictWords, 'crosses'> {
 type Known = Map<string, string>;
 
 /// Returns the participant's name and office, such as "European Community · EC-BE-ANTWERP".
-function officeOf(row: Row, known: Known): string {
+function officeOf(row: Row<'check'>, known: Known): string {
   const [party, office] = [String(row['participant'] ?? ''), String(row['office'] ?? '')];
   return [known.get(party) ?? party, party === office ? '' : office].filter(Boolean).join(' · ');
 }
 
 /// Returns the row's text. Two of the node's texts are not among the schema's, and have their own translations.
-function textOf({verdict, day: date, copy, text_words: text}: Row): string {
+function textOf({verdict, day: date, copy, text_words: text}: Row<'check'>): string {
   if (verdict === 'cannot_tell' && !date) return translate('no_updates_yet');
   return verdict === 'altered' && copy === verdict ? translate('copy_unknown') : String(text);
 }
 
 /// Converts a /v1/check row to a verdict. `known` maps participant codes to names.
-export function verdictOf(row: Row, known: Known): Verdict {
+export function verdictOf(row: Row<'check'>, known: Known): Verdict {
   return {
     name: String(row['headline'] ?? row['verdict']),
     colour: row['colour'] as VerdictWords['colour'],
@@ -55,7 +55,7 @@ export function worst(schema: Schema, ...verdicts: Verdict[]): Verdict {
 
 /// Renders a published address as a link, or returns null if there is none. The rules restrict these addresses, but a
 /// Byzantine node could send any text, so the link can have no other scheme, no service code and no mail header.
-export function contactLink(kind: 'phone'|'email'|'website', value: Row[string]): HTMLElement|null {
+export function contactLink(kind: 'phone'|'email'|'website', value: Cell): HTMLElement|null {
   const text = String(value ?? '');
   const href = {
     phone: `tel:${text.replace(/[^+\d]/g, '')}`,
@@ -67,7 +67,7 @@ export function contactLink(kind: 'phone'|'email'|'website', value: Row[string])
 
 /// Renders the contact of a /v1/check row: that of the issuing authority, or of the office that the instruction names.
 /// Returns null if none is published.
-export function contactLine(row: Row, role: 'issuer'|'call'): HTMLElement|null {
+export function contactLine(row: Row<'check'>, role: 'issuer'|'call'): HTMLElement|null {
   const name = row[`${role}_name`];
   const links = (['phone', 'email', 'website'] as const).map((kind) => contactLink(kind, row[`${role}_${kind}`]));
   return name ? h('p', {class: 'contact'}, h('b', {}, translate(`contact_${role}`)), h('bdi', {}, name), links) : null;

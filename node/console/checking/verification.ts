@@ -1,8 +1,9 @@
 // Verifies in the browser that the data on a page matches a state proof signed by the validators.
-import {Ledger, Refusal, Row} from '../api/ledger';
+import {Ledger, Refusal} from '../api/ledger';
 import {genesisOf, prove} from '../api/proofs';
 import {Proven} from '../proof/proof';
 import {Fields, Json, toHex} from '../proof/wire';
+import {Certificate} from '../records/origins';
 import {Child, h, replace} from '../ui/dom';
 import {retryButton} from '../ui/failures';
 import {messageOf} from '../ui/fields';
@@ -13,7 +14,7 @@ import {count, moment, TextKey, translate, translateName} from '../words/words';
 import {fetchSeeds, revealRecord} from './openings';
 
 /// A table column, the field of the proven record that it must equal, and its label.
-type ShownField = [string, string, TextKey];
+type ShownField = [keyof Certificate, string, TextKey];
 /// The certificate fields that are verified against the proof.
 const shownFields: ShownField[] = [
   ['number', 'number', 'name_number'],
@@ -41,7 +42,7 @@ const networkStorageKey = 'kimberlite-network';
 /// Returns the labels of the fields in which the displayed row differs from the proven record. A row need not show a
 /// confidential value. If it does, the node must supply a seed that opens the proven commitment to that amount.
 async function differences(
-    ledger: Ledger, chainId: string, shown: Row|undefined, record: Fields|undefined): Promise<string[]> {
+    ledger: Ledger, chainId: string, shown: Certificate|undefined, record: Fields|undefined): Promise<string[]> {
   if (!shown || !record) return shown || record ? [translate('state')] : [];
   const isConfidential = record['declared_value'] !== undefined;
   const dollars = isConfidential ? confidentialDollars.filter(([column]) => shown[column]) : [declaredDollars];
@@ -99,8 +100,8 @@ const pauseMs = 400;
 /// Verifies a certificate's row against a proof, and shows the result in `place`. The tables can briefly lag behind the
 /// ledger, so after a mismatch it reloads the row with `reload` and retries.
 export async function showVerification(
-    ledger: Ledger, place: HTMLElement, number: string, row: Row|undefined,
-    reload: () => Promise<Row|undefined>): Promise<void> {
+    ledger: Ledger, place: HTMLElement, number: string, row: Certificate|undefined,
+    reload: () => Promise<Certificate|undefined>): Promise<void> {
   replace(place, h('p', {class: 'soft'}, translate('trust_checking')));
   try {
     const chainId = toHex((await genesisOf(ledger)).chainId);

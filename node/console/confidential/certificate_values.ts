@@ -1,5 +1,6 @@
 // The parts of a certificate's page that concern its confidential values.
 import {isLocalConsole} from '../account/local_console';
+import {Side} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
 import {Ledger, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
@@ -13,7 +14,7 @@ import {translate} from '../words/words';
 
 /// Returns the row with the dollars that the local console can decrypt. The row lacks them if the local console has
 /// relayed the query to another government's node. After a failed request, the values stay confidential.
-export async function withLocalValues(ledger: Ledger, certificate: Row): Promise<Row> {
+export async function withLocalValues(ledger: Ledger, certificate: Row<'certificates'>): Promise<Row<'certificates'>> {
   const {number, exporter, importer, value_cents: declared} = certificate;
   const isParty = [exporter, importer].includes(ledger.key?.party);
   if (!isLocalConsole() || !isConfidential(ledger) || !isParty || declared !== undefined) return certificate;
@@ -27,11 +28,11 @@ export async function withLocalValues(ledger: Ledger, certificate: Row): Promise
 export class CertificateValues {
   /// `values` are rows of the table `certificates_values`. `known` maps participant codes to names.
   constructor(
-      private readonly certificate: Row, private readonly values: Row[], private readonly known: Map<string, string>,
-      private readonly formerImporters: string[]) {}
+      private readonly certificate: Row<'certificates'>, private readonly values: Row<'certificates_values'>[],
+      private readonly known: Map<string, string>, private readonly formerImporters: string[]) {}
 
   /// Returns the rows for the constructor. A network with plaintext values has none.
-  static async load(ledger: Ledger, number: string): Promise<Row[]> {
+  static async load(ledger: Ledger, number: string): Promise<Row<'certificates_values'>[]> {
     return isConfidential(ledger) ? ledger.query('certificates_values', {key: number}) : [];
   }
 
@@ -41,7 +42,7 @@ export class CertificateValues {
     if (!value || this.certificate[role === 'declared' ? 'value_cents' : 'received_value_cents'] !== undefined)
       return '';
     if (this.isInvalid(role)) return translate('value_invalid_short');
-    const name = (side: string) => this.known.get(String(this.certificate[side])) ?? String(this.certificate[side]);
+    const name = (side: Side) => this.known.get(String(this.certificate[side])) ?? String(this.certificate[side]);
     const boxes = {exporter_box: Boolean(value['exporter_serial']), importer_box: Boolean(value['importer_serial'])};
     const former = role === 'declared' ? this.formerImporters.map((code) => this.known.get(code) ?? code) : [];
     return withFormerImporters(confidentialText(boxes, name('exporter'), name('importer')), former, name('importer'));
@@ -59,8 +60,8 @@ export class CertificateValues {
           'section', {id: 'invalid-value'},
           alertBox('attention', h('b', {}, translate('value_invalid')), h('p', {}, advice)));
     }
-    const side = ['exporter', 'importer'].find((one) => this.certificate[one] === key?.party);
-    const hasBox = this.values.some((row) => row['role'] === 'declared' && row[`${side}_serial`]);
+    const side = (['exporter', 'importer'] as const).find((one) => this.certificate[one] === key?.party);
+    const hasBox = this.values.some((row) => row['role'] === 'declared' && side && row[`${side}_serial`]);
     if (!hasBox || !this.hiddenText('declared')) return null;
     return alertBox(
         'attention', translate(key?.party === status.participant ? 'value_key_missing' : 'value_elsewhere'));

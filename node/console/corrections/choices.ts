@@ -73,7 +73,7 @@ function choiceForm(subject: Subject): HTMLElement {
 }
 
 /// Renders the published contact of the office that entered the step, or else another of its participant.
-function contactOf(contacts: Row[], {participant, step}: Blocked): Child {
+function contactOf(contacts: Row<'contacts_offices'>[], {participant, step}: Blocked): Child {
   const own = contacts.filter((row) => row['participant'] === participant);
   const row = own.find(({office}) => office === step?.holder) ?? own.find(({office}) => !office) ?? own[0];
   if (!row) return h('p', {class: 'soft'}, translate('correct_no_contact'));
@@ -92,7 +92,7 @@ function obstacleText(subject: Subject, {why, step, participant, refusal}: Block
 }
 
 /// Lists blocked corrections by their obstacle.
-function obstacles(subject: Subject, title: string, all: Blocked[], contacts?: Row[]): Child {
+function obstacles(subject: Subject, title: string, all: Blocked[], contacts?: Row<'contacts_offices'>[]): Child {
   if (all.length === 0) return null;
   const item = (one: Blocked) =>
       h('li', {}, one.undoes ? translate('correct_undo_step', {step: stepName(one.undoes)}) : offerTitle(subject, one));

@@ -18,9 +18,9 @@ export interface Subject {
   id: string;
   corrections: Corrections;
   names: Names;
-  certificate: Row|undefined;  ///< undefined for any other record
-  writeOff: Row|undefined;
-  lastEntry: Row|undefined;
+  certificate: Row<'certificates'>|undefined;  ///< undefined for any other record
+  writeOff: Row<'written_off'>|undefined;
+  lastEntry: Row<'history'>|undefined;
 }
 
 /// Returns the certificate as it was before a correction removed its shipment, or undefined if it is shipped or never

@@ -1,12 +1,13 @@
 // Loads a chain of custody from the node's tables. Nothing here is verified.
-import {Ledger, Row} from '../api/ledger';
+import {Cells, ColumnName, Ledger, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {Chain, CorrectedFacts, Correction, Link, Share, Step} from '../proof/chain';
 
-const textIn = (row: Row, column: string) => row[column]?.toString() || undefined;
-const numberIn = (row: Row, column: string) => textIn(row, column) === undefined ? undefined : Number(row[column]);
+const textIn = <R extends Cells<string>>(row: R, column: keyof R) => row[column]?.toString() || undefined;
+const numberIn = (row: Row<'custody_links'>, column: ColumnName<'custody_links'>) =>
+    textIn(row, column) === undefined ? undefined : Number(row[column]);
 
-function balanceIn(row: Row): Step['balance'] {
+function balanceIn(row: Row<'custody_links'>): Step['balance'] {
   if (!row['written_off_centicarats']) return undefined;
   return {
     reexportedCenticarats: Number(row['reexported_centicarats']),
@@ -15,12 +16,12 @@ function balanceIn(row: Row): Step['balance'] {
   };
 }
 
-function additionIn(row: Row): Step['addition'] {
+function additionIn(row: Row<'custody_links'>): Step['addition'] {
   const date = textIn(row, 'added')?.slice(0, 10);
   return date ? {date, motion: textIn(row, 'motion') ?? '', cause: textIn(row, 'cause') ?? ''} : undefined;
 }
 
-function stepIn(row: Row): Step {
+function stepIn(row: Row<'custody_links'>): Step {
   return {
     id: `${row['kind']}/${row['record']}`,
     kind: row['kind'] as Step['kind'],
@@ -54,7 +55,7 @@ function stepIn(row: Row): Step {
   };
 }
 
-function linkIn(row: Row): Link {
+function linkIn(row: Row<'custody_links'>): Link {
   const [far, near] = [`${row['kind']}/${row['record']}`, `${row['linked_kind']}/${row['linked_record']}`];
   return {
     ...row['side'] === 'reexport' ? {from: near, to: far} : {from: far, to: near},
@@ -64,10 +65,10 @@ function linkIn(row: Row): Link {
   };
 }
 
-function correctionIn(row: Row): Correction {
-  const text = (column: string) => textIn(row, column) ?? '';
-  const list = (column: string) => textIn(row, column)?.split('; ') ?? [];
-  const facts = (when: string): CorrectedFacts => ({
+function correctionIn(row: Row<'custody_corrections'>): Correction {
+  const text = (column: keyof typeof row) => textIn(row, column) ?? '';
+  const list = (column: keyof typeof row) => textIn(row, column)?.split('; ') ?? [];
+  const facts = (when: 'before'|'after'): CorrectedFacts => ({
     state: text(`${when}_state`),
     importer: text(`${when}_importer`),
     weightCenticarats: Number(text(`${when}_weight_centicarats`)),

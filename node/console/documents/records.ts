@@ -1,6 +1,6 @@
 // Reads the records and tables of documents, and links digests to them.
-import {BoundedQuery} from '../api/bounded_queries';
-import {Ledger, Row, unlessRefused} from '../api/ledger';
+import {Bounded} from '../api/bounded_queries';
+import {Cell, Cells, Exact, Ledger, Query, Row, RowOfQuery, TableName, unlessRefused} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {Fields} from '../proof/wire';
 import {Child, h, link, replace} from '../ui/dom';
@@ -9,16 +9,21 @@ import {fileSize, optionalText, translate} from '../words/words';
 
 import {idText} from './transfer';
 
+/// A row of `documents` or `library`.
+export type DocumentRow = Row<'documents'|'library'>&Partial<Row<'documents'>&Row<'library'>>;
+
 /// Returns the rows of a table of documents that the reader may see. A network without documents has none.
-export async function documentRows(ledger: Ledger, table: string, query: BoundedQuery): Promise<Row[]> {
-  return ledger.hasDocuments ? unlessRefused(ledger.query(table, query), []) : [];
+export async function documentRows<T extends TableName, Q extends Query<T>>(
+    ledger: Ledger, table: T, query: Exact<T, Q>&Bounded<T>): Promise<RowOfQuery<T, Q>[]> {
+  return ledger.hasDocuments ? unlessRefused(ledger.query<T, Q>(table, query), []) : [];
 }
 
 /// Returns true if the signed-in key can add documents. Traders and applicants cannot.
 export async function mayAddDocuments(ledger: Ledger): Promise<boolean> {
   const {kind = '', party = ''} = ledger.key ?? {};
   if (!ledger.hasDocuments || !['root', 'body', 'delegate', 'observer'].includes(kind)) return false;
-  const [row] = await ledger.query(kind === 'observer' ? 'observers' : 'participants', {code: party});
+  const [row]: Partial<Cells<'withdrawn'|'left'>>[] =
+      await ledger.query(kind === 'observer' ? 'observers' : 'participants', {code: party});
   return row !== undefined && !ledger.hasPassed(row['withdrawn'] ?? row['left']);
 }
 
@@ -31,20 +36,20 @@ export async function ownDocument(ledger: Ledger, digest: string): Promise<Field
 
 /// Returns the document of `party` among rows of the table `documents`, or else any. It prefers a document that is not
 /// withdrawn.
-export function preferredDocument(rows: Row[], party: Row[string]): Row|undefined {
-  const rank = (row: Row) => (row['withdrawn'] ? 2 : 0) + (row['party'] === party ? 0 : 1);
+export function preferredDocument(rows: Row<'documents'>[], party: Cell): Row<'documents'>|undefined {
+  const rank = (row: Row<'documents'>) => (row['withdrawn'] ? 2 : 0) + (row['party'] === party ? 0 : 1);
   return [...rows].sort((one, other) => rank(one) - rank(other))[0];
 }
 
 /// Returns a document's format and size, such as "PDF · 1.2 MB".
-export function formatAndSize({type, bytes}: Row|Fields): Child {
+export function formatAndSize({type, bytes}: DocumentRow|Fields): Child {
   return [optionalText(`format_${type}`), ' · ', h('bdi', {class: 'whole'}, fileSize(Number(bytes)))];
 }
 
-export const documentAddress = ({party, digest}: Row) => `/document/${party}-${digest}`;
+export const documentAddress = ({party, digest}: DocumentRow) => `/document/${party}-${digest}`;
 
 /// Renders the link to a row of the table `documents`.
-export function documentLink(row: Row, text = translate('document_open')): HTMLElement {
+export function documentLink(row: DocumentRow, text = translate('document_open')): HTMLElement {
   return h(
       'div', {class: 'document-link'}, link(documentAddress(row), icon('file'), text),
       h('small', {}, row['withdrawn'] ? translate('document_withdrawn') : formatAndSize(row)));
@@ -87,7 +92,7 @@ export function linkedDigest(ledger: Ledger, name: string, digest: string, citin
 
 /// Returns the name of the file's role in an event, such as "Agenda", for a row of `citations` or `library`. Returns
 /// undefined for a record's main document.
-export function roleOfFile({action, field}: Row): string|undefined {
+export function roleOfFile({action, field}: Partial<Row<'citations'>>): string|undefined {
   return optionalText(`file_role_${/^[a-z]*/.exec(String(field))?.[0]}`) ??
       optionalText(`file_role_${String(action).split('.')[1]}`);
 }

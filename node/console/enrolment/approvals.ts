@@ -98,7 +98,7 @@ export async function reviewRegistration(ledger: Ledger, trader: Trader, invitat
 }
 
 /// Opens the review with which a second officer approves a key that is already on the ledger.
-export async function reviewSecondApproval(ledger: Ledger, trader: Trader, key: Row): Promise<void> {
+export async function reviewSecondApproval(ledger: Ledger, trader: Trader, key: Row<'keys'>): Promise<void> {
   const publicKey = String(key['public_key']);
   const name = verifiedName(trader, publicKey, key['private_digest']) ?? traderName(trader);
   await reviewExactEvents(ledger, [{action: 'key.approve', public_key: publicKey}], {
@@ -113,7 +113,7 @@ export async function reviewSecondApproval(ledger: Ledger, trader: Trader, key: 
 }
 
 /// Opens the review that revokes a key.
-export async function reviewRevocation(ledger: Ledger, trader: Trader, key: Row): Promise<void> {
+export async function reviewRevocation(ledger: Ledger, trader: Trader, key: Row<'keys'>): Promise<void> {
   const publicKey = String(key['public_key']);
   const event = {action: 'key.revoke', public_key: publicKey};
   await reviewExactEvents(ledger, [event], {

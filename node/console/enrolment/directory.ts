@@ -11,7 +11,7 @@ import {isPending} from './links';
 export interface Trader {
   id: string;  ///< the pseudonym
   company?: Companies['companies'][number];
-  keys: Row[];                ///< rows of the table `keys`
+  keys: Row<'keys'>[];        ///< rows of the table `keys`
   invitations: Invitation[];  ///< newest first
   people: Person[];           ///< loaded only for the trader whose page is shown
 }
@@ -47,7 +47,7 @@ export const traderPage = (id: string) => `/traders/${encodeURIComponent(id)}`;
 
 export type KeyStatus = 'active'|'needs_second_approval'|'not_yet_valid'|'expired'|'revoked';
 
-export function keyStatus(ledger: Ledger, key: Row): KeyStatus {
+export function keyStatus(ledger: Ledger, key: Row<'keys'>): KeyStatus {
   if (key['revoked']) return 'revoked';
   if (ledger.hasPassed(key['to'])) return 'expired';
   if (key['awaits_approval']) return 'needs_second_approval';

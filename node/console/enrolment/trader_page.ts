@@ -61,7 +61,7 @@ function submittedKeyCard(view: View, invitation: Invitation): HTMLElement {
       ]);
 }
 
-function secondApprovalCard({ledger, trader, button}: View, key: Row): HTMLElement {
+function secondApprovalCard({ledger, trader, button}: View, key: Row<'keys'>): HTMLElement {
   const isRegistrant = key['registered_by'] === ledger.key?.publicKey;
   const explanation = translate(isRegistrant ? 'second_approval_by_another' : 'second_approval_text');
   const name = personWithKey(trader.people, key['public_key'])?.name;
@@ -86,7 +86,7 @@ function detailsCard({ledger, trader, directory, button}: View): HTMLElement {
   return card(translate('nav_company'), content, edit);
 }
 
-function keyActions(view: View, key: Row): Child {
+function keyActions(view: View, key: Row<'keys'>): Child {
   const {ledger, trader, directory, canSign, button} = view;
   const person = personWithKey(trader.people, key['public_key']);
   const name = person && displayName(person);
@@ -102,15 +102,15 @@ function keyActions(view: View, key: Row): Child {
 
 function keysCard(view: View): HTMLElement {
   const {ledger, trader, canSign, directory: {hasOfficeRecords}} = view;
-  const holder = (key: Row) => {
+  const holder = (key: Row<'keys'>) => {
     const person = personWithKey(trader.people, key['public_key']);
     return person && personCell(ledger, person);
   };
-  const keyLink = ({public_key: key}: Row) =>
+  const keyLink = ({public_key: key}: Row<'keys'>) =>
       link(`/record/key/${key}`, h('code', {dir: 'ltr'}, `${String(key).slice(0, 16)}…`));
-  const status = (key: Row) => [statusTag(keyStatus(ledger, key)), h('small', {}, day(key['revoked']))];
+  const status = (key: Row<'keys'>) => [statusTag(keyStatus(ledger, key)), h('small', {}, day(key['revoked']))];
   const action = translate('actions');
-  const columns: Column<Row>[] = [
+  const columns: Column<Row<'keys'>>[] = [
     ...hasOfficeRecords ? [{label: translate('person_column'), cell: holder, isUnlabelled: true}] : [],
     {label: translate('public_key_label'), cell: keyLink},
     {label: translate('key_registered_column'), cell: (key) => day(key['registered'])},

@@ -8,8 +8,8 @@ import {Absence} from './data';
 
 export interface Context {
   ledger: Ledger;
-  participants: Row[];
-  observers: Row[];
+  participants: Row<'participants'>[];
+  observers: Row<'observers'>[];
   /// Returns the name of a participant, an observer or an organ. Returns any other code unchanged.
   nameOf: (code: string) => string;
   /// Returns true if the code belongs to a participant or an observer, which has a page.

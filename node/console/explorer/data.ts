@@ -102,13 +102,13 @@ export interface EventCursor {
 }
 
 export interface EventPage {
-  rows: Row[];
+  rows: Row<'activity'>[];
   older: EventCursor|undefined;
 }
 
 function eventQuery(limit: number, {to, skip}: EventCursor) {
   // The table's own cursor, `after`, would make the node read all newer rows first.
-  return {'log_index.to': to, order: '-log_index', offset: skip, limit: limit + 1};
+  return {'log_index.to': to, order: '-log_index', offset: skip, limit: limit + 1} as const;
 }
 
 /// Returns up to `limit` rows of the view `activity`, newest first, from `cursor` down to the log index `from`. Waits
@@ -129,7 +129,7 @@ export async function loadEventsOf(
 }
 
 /// `all` has one row more than `limit` if an older page follows.
-function eventPage(all: Row[], limit: number, {to, skip}: EventCursor): EventPage {
+function eventPage(all: Row<'activity'>[], limit: number, {to, skip}: EventCursor): EventPage {
   const [rows, next] = [all.slice(0, limit), all[limit]];
   if (!next) return {rows, older: undefined};
   const index = Number(next['log_index']);

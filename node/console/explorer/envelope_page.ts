@@ -1,5 +1,5 @@
 // The page of one envelope: /envelope/ID. It shows the outcome to everybody, and the events to those who may read them.
-import {Ledger, RefusalJson, refusalMessage, Row} from '../api/ledger';
+import {Cell, Ledger, RefusalJson, refusalMessage, Row} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {optional} from '../api/optional_data';
 import {personName} from '../api/person_names';
@@ -54,7 +54,7 @@ async function awaitOutcome(ledger: Ledger, id: string): Promise<void> {
 }
 
 /// Renders the party that signed, and the kind and holder of its key if the reader may see the key's record.
-async function signer(context: Context, {party, public_key: publicKey}: Row): Promise<Child> {
+async function signer(context: Context, {party, public_key: publicKey}: Row<'events'>): Promise<Child> {
   const key = await orAbsence(context.ledger.record(`key/${publicKey}`));
   const who = partyLink(context, String(party));
   if (!key || isAbsent(key)) return who;
@@ -68,7 +68,7 @@ async function signer(context: Context, {party, public_key: publicKey}: Row): Pr
 }
 
 function eventCard(
-    context: Context, schema: Schema, {action, party}: Row, {kind, fields, hidesPrice}: StoredEvent): Child {
+    context: Context, schema: Schema, {action, party}: Row<'events'>, {kind, fields, hidesPrice}: StoredEvent): Child {
   const title = eventName(String(action));
   if (!kind || !fields) return card(title, emptyState(translate(kind ? 'event_hidden' : 'event_of_newer_release')));
   const codes = [...context.participants, ...context.observers].map(({code}) => String(code));
@@ -99,15 +99,14 @@ async function adjacent(ledger: Ledger, index: number): Promise<Child> {
 async function finalParts(context: Context, id: string, {height = 0, log_index: index = 0}: Located):
     Promise<{content: Child, actions?: Child}> {
   const {ledger} = context;
-  const details = (signedBy?: Child, at?: Row[string]) =>
-      card(translate('record_details'), facts([
-             [translate('envelope_signer'), signedBy],
-             [timeLabel(context, 'event'), at ? timeOf(String(at)) : null],
-             [translate('block_name'), blockLink(height)],
-             [translate('envelope_index'), count(index)],
-           ]));
+  const details = (signedBy?: Child, at?: Cell) => card(translate('record_details'), facts([
+                                                          [translate('envelope_signer'), signedBy],
+                                                          [timeLabel(context, 'event'), at ? timeOf(String(at)) : null],
+                                                          [translate('block_name'), blockLink(height)],
+                                                          [translate('envelope_index'), count(index)],
+                                                        ]));
   const skip = numberInAddress('skip') ?? 0;
-  const query = {log_index: index, order: 'position', offset: skip, limit: rowsPerPage, wait_for: height};
+  const query = {log_index: index, order: 'position', offset: skip, limit: rowsPerPage, wait_for: height} as const;
   const table = await orAbsence(ledger.table('events', query));
   const [first] = isAbsent(table) ? [] : table.rows;
   if (isAbsent(table) || !first) {

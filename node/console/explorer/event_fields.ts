@@ -1,7 +1,7 @@
 // Rebuilds events from the tables event_*, which apply the reader's access rules. The log itself would show prices.
 // node/tables/message_table.h defines how fields become columns.
 import {BoundedQuery} from '../api/bounded_queries';
-import {Ledger, Row} from '../api/ledger';
+import {AnyTable, Cell, Ledger, Row} from '../api/ledger';
 import {amountOf, decodeEvent} from '../proof/decode';
 import {EventKind, Field, Fields, fromHex, Json, Schema} from '../proof/wire';
 
@@ -20,7 +20,7 @@ class EventReader {
   constructor(private readonly schema: Schema, private readonly kind: EventKind) {}
 
   /// Returns the fields of `message` that are not lists. Their columns in `row` start with `prefix`.
-  fields(message: string, row: Row, prefix = ''): Fields {
+  fields(message: string, row: Row<AnyTable>, prefix = ''): Fields {
     const fields: Fields = {};
     for (const field of this.schema.messages[message] ?? []) {
       const value = field.list ? undefined : this.value(field, row, prefix + columnOf(field));
@@ -30,11 +30,11 @@ class EventReader {
   }
 
   /// Returns an entry of a list from its row.
-  entry(list: Field, row: Row): Json {
+  entry(list: Field, row: Row<AnyTable>): Json {
     return list.message ? this.fields(list.message, row) : String(row['value']);
   }
 
-  private value(field: Field, row: Row, column: string): Json|undefined {
+  private value(field: Field, row: Row<AnyTable>, column: string): Json|undefined {
     if (field.message) {
       const nested = this.fields(field.message, row, `${column}_`);
       return Object.keys(nested).length > 0 ? nested : undefined;
@@ -51,12 +51,12 @@ class EventReader {
 
 /// Returns the events of one kind within `range`, by position. It makes one request for each of the kind's tables.
 async function loadKind(
-    ledger: Ledger, schema: Schema, kind: EventKind, range: BoundedQuery): Promise<Map<Row[string], StoredEvent>> {
+    ledger: Ledger, schema: Schema, kind: EventKind, range: BoundedQuery): Promise<Map<Cell, StoredEvent>> {
   const table = `event_${kind.name.replace(/[.-]/g, '_')}`;
   const all = schema.messages[kind.message] ?? [];
   const lists = all.filter(({list}) => list);
-  const [rows = [], ...entries] = await Promise.all(
-      [table, ...lists.map((list) => `${table}_${columnOf(list)}`)].map((name) => ledger.query(name, range)));
+  const [rows = [], ...entries] = await Promise.all([table, ...lists.map((list) => `${table}_${columnOf(list)}`)].map(
+      (name) => ledger.query(name as AnyTable, range)));
   const reader = new EventReader(schema, kind);
   return new Map(rows.map((row) => {
     const fields = reader.fields(kind.message, row);
@@ -70,7 +70,7 @@ async function loadKind(
 }
 
 /// Returns the event for each of `rows`, which are rows of the table `events` for one envelope, in order of position.
-export async function loadStoredEvents(ledger: Ledger, schema: Schema, rows: Row[]): Promise<StoredEvent[]> {
+export async function loadStoredEvents(ledger: Ledger, schema: Schema, rows: Row<'events'>[]): Promise<StoredEvent[]> {
   const range = {
     log_index: Number(rows[0]?.['log_index']),
     'position.from': Number(rows[0]?.['position']),

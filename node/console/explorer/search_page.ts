@@ -40,7 +40,7 @@ function partiesWith({participants, observers, nameOf}: Context, text: string): 
   const wanted = searchKey(text);
   const all = [...participants, ...observers].map((row) => {
     const code = String(row['code']);
-    const kind = translate(participants.includes(row) ? 'record_participant' : 'kind_observer');
+    const kind = translate(participants.some((one) => one === row) ? 'record_participant' : 'kind_observer');
     const keys = [code, String(row['name']), nameOf(code)].map(searchKey);
     return {address: `/participant/${code}`, kind, name: nameOf(code), keys};
   });

@@ -31,7 +31,7 @@ export function blockTable(context: Context, blocks: Block[]): HTMLElement {
 }
 
 /// Renders the certificate, the licence and the mining area that an event is about.
-function eventSubjects({number, licence, area, mined_in: minedIn}: Row): Child {
+function eventSubjects({number, licence, area, mined_in: minedIn}: Row<'activity'>): Child {
   const line = (kind: SubjectKind, participant: string, id: string) =>
       h('div', {class: 'typed'},
         link(subjectPage(kind, participant, id), translate(subjectLabels[kind]), ' ', h('bdi', {}, id)));
@@ -42,14 +42,12 @@ function eventSubjects({number, licence, area, mined_in: minedIn}: Row): Child {
 }
 
 /// Renders rows of the view `activity`.
-export function eventList(context: Context, rows: Row[]): HTMLElement {
+export function eventList(context: Context, rows: Row<'activity'>[]): HTMLElement {
   if (rows.length === 0) return emptyState(translate('events_none'));
-  const name =
-      ({envelope_id: id, action, party}:
-           Row) => [link(`/envelope/${id}`, eventName(String(action))), h('small', {}, translate('event_signer', {
-                                                                            who: context.nameOf(String(party))
-                                                                          }))];
-  const columns: Column<Row>[] = [
+  const name = ({envelope_id: id, action, party}: Row<'activity'>) =>
+      [link(`/envelope/${id}`, eventName(String(action))),
+       h('small', {}, translate('event_signer', {who: context.nameOf(String(party))}))];
+  const columns: Column<Row<'activity'>>[] = [
     {label: translate('event_name'), cell: name, isUnlabelled: true},
     {label: translate('event_about'), cell: eventSubjects},
     {label: translate('block_name'), cell: ({height}) => blockLink(Number(height)), isNumber: true},

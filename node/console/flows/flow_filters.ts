@@ -29,7 +29,7 @@ export function currentFilters(): Filters {
 }
 
 /// Throws Refusal for a period such as a month, which would otherwise look like one without trade.
-export function conditionsOf({period, ...others}: Filters): Query {
+export function conditionsOf({period, ...others}: Filters): Query<'origin_flows'> {
   if (!/^(\d{4}(Q[1-4])?)?$/.test(period)) throw new Refusal('BAD_REQUEST', 'period', `period=${period}`);
   const all = {...others, [period.includes('Q') ? 'quarter' : 'year']: period};
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value));

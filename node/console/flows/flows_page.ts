@@ -1,5 +1,5 @@
 // The flows by origin: totals, a chart and a table of the node's `origin_flows`.
-import {Ledger, Row, unlessRefused} from '../api/ledger';
+import {ColumnName, groupBy, Ledger, Row, unlessRefused} from '../api/ledger';
 import {namesByCode} from '../api/participant_names';
 import {PagedQuery, pagedQuery, pagingFooter} from '../queue/paging';
 import {addressWith, flowsPath, stonesLink} from '../records/flow_links';
@@ -30,7 +30,7 @@ class FlowResults {
   /// What the chart divides by: the reader's choice, or else the first dimension without a filter.
   private readonly by: Dimension;
 
-  constructor(private readonly ledger: Ledger, private readonly participants: Row[]) {
+  constructor(private readonly ledger: Ledger, private readonly participants: Row<'participants'>[]) {
     this.names = namesByCode(participants);
     this.by = choiceInAddress('by', dimensions) ?? dimensions.find((name) => !this.filters[name]) ?? 'period';
   }
@@ -39,9 +39,10 @@ class FlowResults {
   async render(): Promise<Child> {
     const {ledger, filters, paging: {limit, offset}} = this;
     const conditions = conditionsOf(filters);
-    const grouping = new Set([columnOf(this.by), ...filters.origin ? ['origin'] : []]);
+    const grouping =
+        new Set<ColumnName<'origin_flows'>>([columnOf(this.by), ...filters.origin ? ['origin' as const] : []]);
     // The node calculates one query at a time, so parallel requests would gain nothing.
-    const sums = await ledger.query('origin_flows', {...conditions, sums: [...grouping].join(',')});
+    const sums = await ledger.query('origin_flows', {...conditions, sums: groupBy(...grouping)});
     const coverage = coverageNotice(this.participants, filters.period.slice(0, 4) || undefined);
     if (sums.length === 0) return [this.whyEmpty(), this.onwardLinks(), coverage];
     const {rows, height} = await ledger.table('origin_flows', {...conditions, order: '-centicarats', limit, offset});
@@ -64,17 +65,18 @@ class FlowResults {
   }
 
   /// Adds up rows. With a filter by origin, the groups that only include that origin are kept apart.
-  private weightsOf(rows: Row[]): {shipped: Weight, confirmed: Partial<Weight>} {
-    const isCounted = ({origin}: Row) => !this.filters.origin || origin === this.filters.origin;
+  private weightsOf(rows: Row<'origin_flows'>[]): {shipped: Weight, confirmed: Partial<Weight>} {
+    const isCounted = ({origin}: Row<'origin_flows'>) => !this.filters.origin || origin === this.filters.origin;
     const [counted, possible] = [rows.filter(isCounted), rows.filter((row) => !isCounted(row))];
-    const parts = (column: string) => ({counted: sumOf(counted, column), possible: sumOf(possible, column)});
+    const parts = (column: ColumnName<'origin_flows'>) =>
+        ({counted: sumOf(counted, column), possible: sumOf(possible, column)});
     return {
       shipped: {...parts('centicarats'), allocated: sumOf(counted, 'allocated_centicarats')},
       confirmed: parts('confirmed_centicarats')
     };
   }
 
-  private totals(sums: Row[]): HTMLElement {
+  private totals(sums: Row<'origin_flows'>[]): HTMLElement {
     const {filters, names} = this;
     const described = (name: Dimension) => translate(
         'table_condition', {name: translate(dimensionLabels[name]), value: valueName(name, filters[name], names)});
@@ -98,13 +100,13 @@ class FlowResults {
         origin && origin !== 'unknown' ? unknown : null);
   }
 
-  private bar(label: Child, rows: Row[]): WeightBar {
+  private bar(label: Child, rows: Row<'origin_flows'>[]): WeightBar {
     const {shipped, confirmed} = this.weightsOf(rows);
     return {label, weight: shipped, beside: weightCell(confirmed)};
   }
 
   /// Every country has its own bar, however small, because its label is the way to its flows.
-  private bars(sums: Row[]): WeightBar[] {
+  private bars(sums: Row<'origin_flows'>[]): WeightBar[] {
     const {by, filters, names} = this;
     const all = groupedBy(sums, columnOf(by)).sort(([one], [other]) => one.localeCompare(other));
     const single = all.filter(([value]) => !isOriginGroup(value)).map(([value, rows]) => {
@@ -119,7 +121,7 @@ class FlowResults {
     return [...single.sort(largestFirst), ...undivided.sort(largestFirst)];
   }
 
-  private chart(sums: Row[]): HTMLElement {
+  private chart(sums: Row<'origin_flows'>[]): HTMLElement {
     const tab = (by: Dimension) =>
         ({address: flowsPath({...this.filters, by}), text: translate(`flows_by_${by}`), isCurrent: by === this.by});
     const headings =
@@ -129,12 +131,12 @@ class FlowResults {
         tabs(translate('page_sections'), dimensions.map(tab)), weightChart(headings, this.bars(sums)));
   }
 
-  private columns(): Column<Row>[] {
-    const named = (name: Dimension, mark?: (row: Row) => Child): Column<Row> => ({
+  private columns(): Column<Row<'origin_flows'>>[] {
+    const named = (name: Dimension, mark?: (row: Row<'origin_flows'>) => Child): Column<Row<'origin_flows'>> => ({
       label: translate(dimensionLabels[name]),
       cell: (row) => [valueName(name, String(row[columnOf(name)]), this.names), mark?.(row)]
     });
-    const shipped = (row: Row) =>
+    const shipped = (row: Row<'origin_flows'>) =>
         weightCell({counted: Number(row['centicarats']), allocated: Number(row['allocated_centicarats'])});
     return [
       named('origin', ({origin}) => isOriginGroup(String(origin)) ? groupTag() : null),

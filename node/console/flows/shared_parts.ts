@@ -1,5 +1,5 @@
 // What the pages /flows and /stones share: their notes on the method, their download, and their refusals.
-import {Ledger, Query, Refusal, Row, sheetToDownload} from '../api/ledger';
+import {Ledger, Refusal, Row, sheetToDownload, TableName, UrlQuery} from '../api/ledger';
 import {hasPartialTotals} from '../api/unconnected';
 import {downloadButton} from '../tables/table_view';
 import {addressProblem, UnreadableAddress} from '../ui/address';
@@ -10,7 +10,7 @@ import {alertBox} from '../ui/status';
 import {count, TextKey, translate} from '../words/words';
 
 /// Renders the notice that some trade is missing in `year`, or in any year if that is undefined.
-export function coverageNotice(participants: Row[], year?: string): Child {
+export function coverageNotice(participants: Row<'participants'>[], year?: string): Child {
   if (!participants.some((row) => hasPartialTotals(row, year))) return null;
   return alertBox(
       'progress', translate('flows_unconnected'), ' ', link('/participants', translate('nav_participants')));
@@ -34,7 +34,7 @@ export function methodCard(own: TextKey): HTMLElement {
 
 /// Renders a button that downloads all rows. The node writes the file, because it calculates these tables again for
 /// each page of rows.
-export function sheetButton(ledger: Ledger, table: string, query: Query): HTMLElement {
+export function sheetButton(ledger: Ledger, table: TableName, query: UrlQuery): HTMLElement {
   const name = [table, ...Object.entries(query).flat()].join('-');
   return downloadButton(async () => saveFile(`${name}.csv`, [await sheetToDownload(ledger, table, query)], 'text/csv'));
 }

@@ -1,5 +1,5 @@
 // Leads forward from an origin, a mining zone or a licence to every record in the node's `holdings`.
-import {Ledger, Query, responseRowsMax, Row} from '../api/ledger';
+import {Cell, groupBy, Ledger, Query, responseRowsMax, Row, Sum} from '../api/ledger';
 import {namesByCode} from '../api/participant_names';
 import {chipsIfAny} from '../concerns/chips';
 import {Concern} from '../concerns/concern';
@@ -23,17 +23,17 @@ import {figure, groupedBy, largestFirst, sumOf, Weight, WeightBar, weightCell, w
 
 const pageRows = 25;
 /// The columns by which the URL can narrow the list. The totals are grouped by them, and so give each list's length.
-const listColumns = ['kind', 'in_stock', 'participant', 'state'];
-type ListFilter = Record<string, string>;
+const listColumns = ['kind', 'in_stock', 'participant', 'state'] as const;
+type ListFilter = Partial<Record<typeof listColumns[number], string>>;
 
 const lists: [TextKey, ListFilter][] =
     [['find_all', {}], ['nav_certificates', {kind: 'certificate'}], ['stones_remaining', {in_stock: '1'}]];
 
-const matching = (rows: Row[], filter: ListFilter) =>
-    rows.filter((row) => Object.entries(filter).every(([column, value]) => String(row[column]) === value));
-const isNote = ({kind}: Row) => kind === 'production' || kind === 'purchase';
+const matching = (rows: Sum<'holdings'>[], filter: ListFilter) => rows.filter(
+    (row) => Object.entries(filter).every(([column, value]) => String(row[column as keyof ListFilter]) === value));
+const isNote = ({kind}: Row<'holdings'>) => kind === 'production' || kind === 'purchase';
 
-function shareOf(rows: Row[]): Weight {
+function shareOf(rows: Row<'holdings'>[]): Weight {
   return {
     counted: sumOf(rows, 'centicarats'),
     allocated: sumOf(rows, 'allocated_centicarats'),
@@ -42,18 +42,18 @@ function shareOf(rows: Row[]): Weight {
 }
 
 /// The node does not say how much of such a part is allocated, so allocationMark() must accompany it.
-function partOf(rows: Row[], part: 'left'|'written_off'): Weight {
-  const column = `${part}_centicarats`;
+function partOf(rows: Row<'holdings'>[], part: 'left'|'written_off'): Weight {
+  const column = `${part}_centicarats` as const;
   return {counted: sumOf(rows, column), allocated: 0, possible: sumOf(rows, `possible_${column}`)};
 }
 
-function allocationMark(rows: Row[]): Child {
+function allocationMark(rows: Row<'holdings'>[]): Child {
   return rows.some(({allocated}) => allocated) ? h('small', {class: 'figure-note'}, translate('stones_allocated')) :
                                                  null;
 }
 
-function totals(sums: Row[]): HTMLElement {
-  const part = (label: TextKey, rows: Row[], name: 'left'|'written_off') => {
+function totals(sums: Sum<'holdings'>[]): HTMLElement {
+  const part = (label: TextKey, rows: Row<'holdings'>[], name: 'left'|'written_off') => {
     const contributing = rows.filter((row) => Object.values(partOf([row], name)).some(Boolean));
     return weightFigure(label, partOf(rows, name), allocationMark(contributing));
   };
@@ -66,7 +66,7 @@ function totals(sums: Row[]): HTMLElement {
       sums.some(isNote) ? part('stones_on_notes', sums.filter(isNote), 'left') : null);
 }
 
-function recordCell({kind, record}: Row): Child {
+function recordCell({kind, record}: Row<'holdings'>): Child {
   if (kind === 'certificate')
     return [certificateLink(record), h('small', {}, link(`/custody/${record}`, translate('custody')))];
   const name = kind === 'lot' ? 'chain_added_lot' : kind === 'purchase' ? 'mining_purchase' : 'mining_production';
@@ -78,14 +78,15 @@ function recordCell({kind, record}: Row): Child {
 
 class StonesPage {
   private readonly paging = pagedQuery(pageRows);
-  private readonly filter: ListFilter =
-      Object.fromEntries(Object.entries(this.paging.conditions).filter(([name]) => listColumns.includes(name)));
+  private readonly filter: ListFilter = Object.fromEntries(
+      Object.entries(this.paging.conditions).filter(([name]) => listColumns.some((one) => one === name)));
   private readonly names: Map<string, string>;
   private readonly id: string;
   private readonly minedIn: string|undefined;
 
   constructor(
-      private readonly ledger: Ledger, private readonly participants: Row[], private readonly source: StoneSource) {
+      private readonly ledger: Ledger, private readonly participants: Row<'participants'>[],
+      private readonly source: StoneSource) {
     const {[source]: id = '', mined_in: minedIn} = this.paging.conditions;
     this.names = namesByCode(participants);
     this.id = source === 'origin' ? typedOrigin(id) : id;
@@ -103,7 +104,7 @@ class StonesPage {
     await showLoaded(results, () => this.results().catch((error) => whyRefused(this.ledger, error)));
   }
 
-  private nameOf(code: Row[string]): string {
+  private nameOf(code: Cell): string {
     return this.names.get(String(code)) ?? String(code ?? '');
   }
 
@@ -120,7 +121,7 @@ class StonesPage {
     if (!zone) return null;
     const rows = await ledger.query(
         'closed_areas_closures', {...owner ? {key: String(owner)} : {}, order: '-from', limit: responseRowsMax});
-    const concern = ({key, cause, from}: Row): Concern => {
+    const concern = ({key, cause, from}: Row<'closed_areas_closures'>): Concern => {
       const values = {participant: String(key), zone: String(zone), cause: String(cause ?? '')};
       return {code: 'area_closed', level: 'check', title: '', text: '', values, party: String(key), at: String(from)};
     };
@@ -132,8 +133,9 @@ class StonesPage {
 
   private async results(): Promise<Child> {
     const {ledger, source, minedIn, filter, paging: {limit, offset}} = this;
-    const sought: Query = {[source === 'zone' ? 'area' : source]: this.id, ...minedIn ? {mined_in: minedIn} : {}};
-    const sums = await ledger.query('holdings', {...sought, sums: [...listColumns, 'allocated'].join(',')});
+    const sought:
+        Query<'holdings'> = {[source === 'zone' ? 'area' : source]: this.id, ...minedIn ? {mined_in: minedIn} : {}};
+    const sums = await ledger.query('holdings', {...sought, sums: groupBy(...listColumns, 'allocated')});
     const coverage = coverageNotice(this.participants);
     const closures = await this.closures();
     if (sums.length === 0) return [closures, emptyCard(translate('stones_none')), coverage];
@@ -156,7 +158,7 @@ class StonesPage {
   }
 
   /// A list that a chart has led to gets a tab of its own.
-  private tabs(sums: Row[]): HTMLElement {
+  private tabs(sums: Sum<'holdings'>[]): HTMLElement {
     const tab = (text: string, filter: ListFilter) => {
       const address = this.address(filter);
       return {
@@ -174,12 +176,12 @@ class StonesPage {
     return tabs(translate('page_sections'), all);
   }
 
-  private charts(sums: Row[]): HTMLElement {
-    const stockBar = ([participant, rows]: [string, Row[]]) => ({
+  private charts(sums: Sum<'holdings'>[]): HTMLElement {
+    const stockBar = ([participant, rows]: [string, Row<'holdings'>[]]) => ({
       label: [link(this.address({in_stock: '1', participant}), this.nameOf(participant)), allocationMark(rows)],
       weight: partOf(rows, 'left')
     });
-    const stateBar = ([state, rows]: [string, Row[]]) =>
+    const stateBar = ([state, rows]: [string, Row<'holdings'>[]]) =>
         ({label: link(this.address({state}), capitalized(translateName(state))), weight: shareOf(rows)});
     const stocks = groupedBy(sums.filter((row) => row['in_stock'] && !isNote(row)), 'participant').map(stockBar);
     const states = groupedBy(matching(sums, {kind: 'certificate'}), 'state').map(stateBar);
@@ -192,17 +194,18 @@ class StonesPage {
         chart('stones_by_state', translate('list_status'), states));
   }
 
-  private columns(assessments: Assessments): Column<Row>[] {
+  private columns(assessments: Assessments): Column<Row<'holdings'>>[] {
     // Only a chain of custody assesses licences, so "Concerns: None" would mislead beside the stones of a closed area.
-    const status = (row: Row) => isNote(row) ?
+    const status = (row: Row<'holdings'>) => isNote(row) ?
         null :
         [row['state'] ? stateTag(row['state']) : null, chipsIfAny(assessments(String(row['record'])))];
-    const place = ({exporter, importer, participant, quarter}: Row) =>
+    const place = ({exporter, importer, participant, quarter}: Row<'holdings'>) =>
         [exporter ? translate('route', {exporter: this.nameOf(exporter), importer: this.nameOf(importer)}) :
                     this.nameOf(participant),
          quarter ? h('small', {}, periodName(String(quarter))) : null];
     const share =
-        (row: Row) => [weightCell(shareOf([row])), row['allocated_centicarats'] ? null : allocationMark([row])];
+        (row: Row<
+            'holdings'>) => [weightCell(shareOf([row])), row['allocated_centicarats'] ? null : allocationMark([row])];
     return [
       {label: translate('chain_record'), cell: recordCell, isUnlabelled: true},
       {label: translate('stones_place'), cell: place},

@@ -1,5 +1,4 @@
 // Shows calculated weights as figures and as bar charts, always with their allocated and their uncertain part.
-import {Row} from '../api/ledger';
 import {Child, h, svg} from '../ui/dom';
 import {amount, carats, TextKey, translate} from '../words/words';
 
@@ -10,13 +9,13 @@ export interface Weight {
   possible: number;   ///< in addition to `counted`: undivided groups of origins that include the sought one
 }
 
-export function sumOf(rows: Row[], column: string): number {
+export function sumOf<R>(rows: R[], column: keyof R): number {
   return rows.reduce((sum, row) => sum + Number(row[column] ?? 0), 0);
 }
 
 /// Returns the rows for each value of a column, in the order of their first appearance.
-export function groupedBy(rows: Row[], column: string): [string, Row[]][] {
-  const groups = new Map<string, Row[]>();
+export function groupedBy<R>(rows: R[], column: keyof R): [string, R[]][] {
+  const groups = new Map<string, R[]>();
   for (const row of rows) {
     const value = String(row[column] ?? '');
     if (!groups.has(value)) groups.set(value, []);

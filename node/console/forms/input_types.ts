@@ -8,9 +8,9 @@ import {FieldError} from '../ui/fields';
 export interface FormContext {
   ledger: Ledger;
   event: string;
-  participants: Row[];    ///< empty until they are loaded; country codes can be parsed without them
-  current: () => Fields;  ///< returns the valid values that the form has now
-  hidden: Fields;         ///< the preset values that the form does not show
+  participants: Row<'participants'>[];  ///< empty until they are loaded; country codes can be parsed without them
+  current: () => Fields;                ///< returns the valid values that the form has now
+  hidden: Fields;                       ///< the preset values that the form does not show
   /// One function for each file chooser. It returns the file if the user has chosen to upload it.
   attachments: (() => Attachment | undefined)[];
 }

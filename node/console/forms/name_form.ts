@@ -17,7 +17,7 @@ import {translate} from '../words/words';
 export const sides = ['exporter', 'importer'] as const;
 
 /// Returns a place that shows a warning once the node reports a printed original, or fails to respond.
-export function originalWarning(ledger: Ledger, certificate: Row): HTMLElement {
+export function originalWarning(ledger: Ledger, certificate: Row<'certificates'|'parcels'>): HTMLElement {
   const place = h('div', {role: 'alert', hidden: true});
   if (isOutOfUse(String(certificate['state']))) return place;
   void optional(printTimes(ledger, certificate).then((times) => Boolean(times?.length)), true).then((mayExist) => {
@@ -28,7 +28,8 @@ export function originalWarning(ledger: Ledger, certificate: Row): HTMLElement {
 }
 
 function openForm(
-    ledger: Ledger, certificate: Row, companies: CompanyNames, side: Side, done: (party: ForeignParty) => void): void {
+    ledger: Ledger, certificate: Row<'certificates'|'parcels'>, companies: CompanyNames, side: Side,
+    done: (party: ForeignParty) => void): void {
   const number = String(certificate['number']);
   const isOwn = certificate[side] === ledger.status.participant;
   const known = companies.details(certificate, side);
@@ -76,7 +77,7 @@ function openForm(
 /// Returns the button that opens the form for one side. Returns null unless the user is an officer of this node, and
 /// its participant is a side of the certificate. `done` gets what was saved.
 export function nameButton(
-    ledger: Ledger, certificate: Row, companies: CompanyNames, side: Side,
+    ledger: Ledger, certificate: Row<'certificates'|'parcels'>, companies: CompanyNames, side: Side,
     done: (party: ForeignParty) => void = () => redraw()): HTMLElement|null {
   const isOwn = (one: Side) => certificate[one] === ledger.status.participant;
   if (!isOwnOfficer(ledger) || !sides.some(isOwn) || (isOwn(side) && !companies.areFixed)) return null;

@@ -1,6 +1,6 @@
 // Suggests values for text fields: the most recent trading partners and traders first.
 import {loadCompanyNames, Side} from '../api/company_names';
-import {Ledger, Row} from '../api/ledger';
+import {Ledger, Query, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {fitsField, isUnconnected} from '../api/unconnected';
 import {Field} from '../proof/wire';
@@ -15,7 +15,7 @@ const recentMax = 100;
 const stockMax = 300;
 
 /// Returns the most recent certificates that match `conditions`, newest first. Suggestions work without them.
-function recentCertificates(ledger: Ledger, conditions: Record<string, string>): Promise<Row[]> {
+function recentCertificates(ledger: Ledger, conditions: Query<'parcels'>): Promise<Row<'parcels'>[]> {
   return optional(ledger.query('parcels', {...conditions, order: '-issued', limit: recentMax}), []);
 }
 
@@ -28,17 +28,18 @@ function recentFirst(all: Suggestion[], recent: unknown[]): Suggestion[] {
 /// Returns the participants that fit a field of an event, by code. The user's recent trading partners come first.
 export async function partnerChoices(ledger: Ledger, event: string, field: Field): Promise<Suggestion[]> {
   const own = ledger.key?.party ?? '';
-  const [ownSide, otherSide] = field.name.endsWith('exporter') ? ['importer', 'exporter'] : ['exporter', 'importer'];
+  const [ownSide, otherSide]: [Side, Side] =
+      field.name.endsWith('exporter') ? ['importer', 'exporter'] : ['exporter', 'importer'];
   const isPartner = /(^partner|porter)$/.test(field.name);
   const [known, recent] =
       await Promise.all([ledger.query('participants'), isPartner ? recentCertificates(ledger, {[ownSide]: own}) : []]);
-  const suggestion = (row: Row): Suggestion => {
+  const suggestion = (row: Row<'participants'>): Suggestion => {
     const who = participantName(String(row['code']), String(row['name']));
     // The origin of diamonds is a place, so its connection does not matter.
     const isMarked = isUnconnected(row) && !field.name.startsWith('origin');
     return [String(row['code']), isMarked ? translate('country_unconnected', {who}) : who];
   };
-  const fits = (row: Row) => !ledger.hasPassed(row['withdrawn']) && fitsField(row, event, field);
+  const fits = (row: Row<'participants'>) => !ledger.hasPassed(row['withdrawn']) && fitsField(row, event, field);
   return recentFirst(known.filter(fits).map(suggestion), recent.map((row) => row[otherSide]));
 }
 
@@ -52,7 +53,7 @@ export async function recentTraders(ledger: Ledger, side: Side, partner?: string
   const [registered, recent] =
       await Promise.all([ledger.query('traders', {participant}), recentCertificates(ledger, conditions)]);
   const names = await loadCompanyNames(ledger, participant === own ? [] : recent);
-  const column = `${side}_trader`;
+  const column = `${side}_trader` as const;
   const suggestion = (trader: string): Suggestion => {
     const certificates = [...recent.filter((row) => row[column] === trader), {[side]: participant, [column]: trader}];
     return [trader, certificates.map((row) => names.details(row, side)?.name).find(Boolean) ?? ''];

@@ -72,7 +72,7 @@ function languageSelector(): HTMLElement {
 }
 
 /// The participant that operates the node. It is kept, so that not every page requests it.
-let operator: Row|undefined;
+let operator: Row<'participants'>|undefined;
 
 /// Names the node's operator in `place`. Throws Refusal.
 async function showOperator(ledger: Ledger, place: HTMLElement): Promise<void> {

@@ -1,6 +1,6 @@
 // The search box in the header, the lookup of heights and ids that it shares with the explorer, and links to the
 // certificate list.
-import {Ledger, Query, Row, unlessForbidden, unlessNotFound} from '../api/ledger';
+import {Cell, Ledger, Query, Row, unlessForbidden, unlessNotFound, withQuery} from '../api/ledger';
 import {idsOf} from '../checking/border_check';
 import {certificateId, plainSigns, printedNumberOf} from '../formats/codes';
 import {h} from '../ui/dom';
@@ -8,9 +8,8 @@ import {navigate} from '../ui/router';
 import {capitalized, count, optionalText, translate, translateName} from '../words/words';
 
 /// Returns the URL of the certificate list with these conditions.
-export function certificatesPage(query: Query = {}): string {
-  const conditions = new URLSearchParams(query as Record<string, string>).toString();
-  return `/certificates${conditions ? '?' : ''}${conditions}`;
+export function certificatesPage(query: Query<'parcels'> = {}): string {
+  return withQuery('/certificates', query);
 }
 
 /// Reduces a text to its letters and digits, in lower case and without accents, for comparison with other such keys.
@@ -86,7 +85,7 @@ interface Found {
   more?: boolean;
 }
 
-function lookupMatch(row: Row): Match {
+function lookupMatch(row: Row<'lookup'>): Match {
   if (!row['participant']) return recordMatch(`${row['kind']}/${row['id']}`);
   const [kind, participant, name] = [row['kind'] as SubjectKind, String(row['participant']), String(row['id'])];
   const address = subjectPage(kind, participant, name);
@@ -96,7 +95,7 @@ function lookupMatch(row: Row): Match {
 /// Finds records by their id or state key, and traders, offices and areas by a part of their name.
 async function lookUp(ledger: Ledger, text: string): Promise<Found> {
   const [, kind, id] = /^(?:([a-z-]+)\/)?([A-Za-z\d-]{1,32})$/.exec(text) ?? [];
-  const isWanted = (one: Row[string]) => !kind || one === kind;
+  const isWanted = (one: Cell) => !kind || one === kind;
   const table = await ledger.table('lookup', {text: id ?? text});
   const rows = table.rows.filter((row) => row['participant'] || isWanted(row['kind']));
   return {matches: rows.slice(0, matchesMax).map(lookupMatch), more: rows.length > matchesMax};

@@ -1,5 +1,5 @@
 // The front page's form that checks a certificate, by its typed number or its scanned QR code.
-import {isUnavailable, Ledger} from '../api/ledger';
+import {isUnavailable, Ledger, Row} from '../api/ledger';
 import {loadOfflineCache} from '../checking/offline_cache';
 import {showChecked} from '../checking/public_check';
 import {checkQrCodeOffline} from '../checking/qr_check';
@@ -58,7 +58,7 @@ export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode): HTMLE
     try {
       const ledger = await opening;
       const mayExist = async () => {
-        const [checked = {}] = await ledger.query('check', {number});
+        const [checked = {} as Row<'check'>] = await ledger.query('check', {number});
         return checked['id'] !== undefined || checked['verdict'] === 'not_connected';
       };
       if (meant && !await mayExist()) return replace(verdict, notANumber(meant));

@@ -1,6 +1,6 @@
 // The part of the front page below the certificate check: totals, the network's health, measures, links and the
 // operator's contact.
-import {Ledger, Row, Status, unlessForbidden} from '../api/ledger';
+import {Cell, ColumnName, Ledger, Row, Status, unlessForbidden} from '../api/ledger';
 import {healthOf, validatorsOf} from '../api/network_health';
 import {namesByCode} from '../api/participant_names';
 import {isUnconnected} from '../api/unconnected';
@@ -11,7 +11,7 @@ import {card, emptyState} from '../ui/layout';
 import {tag} from '../ui/status';
 import {count, day, moment, optionalText, regionName, TextKey, translate, translateName} from '../words/words';
 
-type NameOf = (code: Row[string]) => string;
+type NameOf = (code: Cell) => string;
 
 /// Maximum number of measures on the front page. The page /measures lists all.
 const measuresMax = 5;
@@ -22,7 +22,7 @@ function figure(label: TextKey, value: Child, note?: Child): HTMLElement {
   return h('div', {}, h('dt', {}, translate(label)), h('dd', {}, value, note ? h('small', {}, note) : null));
 }
 
-function participantsFigure(ledger: Ledger, participants: Row[]): HTMLElement {
+function participantsFigure(ledger: Ledger, participants: Row<'participants'>[]): HTMLElement {
   const members = participants.filter((row) => !ledger.hasPassed(row['withdrawn']));
   const unconnected = members.filter(isUnconnected).length;
   return figure(
@@ -31,7 +31,7 @@ function participantsFigure(ledger: Ledger, participants: Row[]): HTMLElement {
 }
 
 /// Renders the totals of the latest year. A visitor who may not read them gets an explanation, and never a zero.
-function totals(rows: Row[]|undefined, participants: HTMLElement): Child {
+function totals(rows: Row<'latest_totals'>[]|undefined, participants: HTMLElement): Child {
   const row = rows?.[0];
   if (!row) {
     const published = link('/figures?list=published', translate('front_published'));
@@ -40,8 +40,8 @@ function totals(rows: Row[]|undefined, participants: HTMLElement): Child {
         h('p', {class: 'pad'}, rows ? null : [translate('front_totals_restricted'), ' '], published));
   }
   const year = String(row['year']);
-  const linked = (value: Row[string]) => link(`/figures?list=ledger&year=${year}`, count(value));
-  const wholeCarats = (column: string) => Math.round(Number(row[column]) / 100);
+  const linked = (value: Cell) => link(`/figures?list=ledger&year=${year}`, count(value));
+  const wholeCarats = (column: ColumnName<'latest_totals'>) => Math.round(Number(row[column]) / 100);
   return h(
       'section', {id: 'totals', class: 'stack'}, h('h2', {}, translate('front_totals', {year})),
       h('dl', {class: 'card stats'},
@@ -79,8 +79,8 @@ function networkCard(status: Status, nameOf: NameOf): HTMLElement {
   return card(translate('front_network'), content, healthTag(health));
 }
 
-function measuresCard(inForce: Row[], nameOf: NameOf): HTMLElement {
-  const line = ({id, target, kind, imposed_by: imposer, from, resolution}: Row) => {
+function measuresCard(inForce: Row<'measures'>[], nameOf: NameOf): HTMLElement {
+  const line = ({id, target, kind, imposed_by: imposer, from, resolution}: Row<'measures'>) => {
     const who = optionalText(`party_${imposer}`) ?? nameOf(imposer);
     return h(
         'li', {},
@@ -110,9 +110,10 @@ function nextSteps({key, hasDocuments}: Ledger): HTMLElement {
 }
 
 /// Renders the contact in the node's settings, or else the one that its participant has published on the ledger.
-function operatorCard(status: Status, offices: Row[], nameOf: NameOf): HTMLElement {
+function operatorCard(status: Status, offices: Row<'contacts_offices'>[], nameOf: NameOf): HTMLElement {
   const published = offices.find(({office}) => office === undefined) ?? offices[0];
-  const links = (row: Row) => (['phone', 'email', 'website'] as const).map((kind) => contactLink(kind, row[kind]));
+  const links = (row: Row<'contacts_offices'>) =>
+      (['phone', 'email', 'website'] as const).map((kind) => contactLink(kind, row[kind]));
   const details = status.operator_contact ? h('bdi', {}, status.operator_contact) :
       published                           ? [h('bdi', {}, published['name']), links(published)] :
                                             translate('front_no_contact');

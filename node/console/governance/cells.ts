@@ -1,5 +1,5 @@
 // Renders the values of governance records: parties by name, states as tags, and dates and amounts with their units.
-import {Row} from '../api/ledger';
+import {Cells} from '../api/ledger';
 import {Child, h, link} from '../ui/dom';
 import {tag, Tone} from '../ui/status';
 import {Column} from '../ui/table';
@@ -7,8 +7,8 @@ import {capitalized, carats, count, day, optionalText, periodName, translate, tr
 
 import {Context} from './context';
 
-/// A list's column, which may need the names of the parties.
-export type ListColumn = (context: Context) => Column<Row>;
+/// A list's column, which reads these columns of a table, and may need the names of the parties.
+export type ListColumn<Name extends string> = (context: Context) => Column<Cells<Name>>;
 
 /// Returns the label of a record's field, or of a list's column.
 export function labelOf(field: string): string {
@@ -74,43 +74,46 @@ export function subjectText({nameOf}: Context, subject: string): string {
 }
 
 /// Returns a column that renders a value with `show`, and is empty if the row has no such value.
-export function column(
-    name: string, label: string, show: (value: string, context: Context, row: Row) => Child): ListColumn {
+export function column<Name extends string, Other extends string = never>(
+    name: Name, label: string,
+    show: (value: string, context: Context, row: Cells<Name|Other>) => Child): ListColumn<Name|Other> {
   return (context) => ({
            label: labelOf(label),
            cell: (row) => row[name] === undefined ? null : show(String(row[name]), context, row)
          });
 }
 
-function numeric(plain: ListColumn): ListColumn {
+function numeric<Name extends string>(plain: ListColumn<Name>): ListColumn<Name> {
   return (context) => ({...plain(context), isNumber: true});
 }
 
 /// Returns the column that links to the row's record. The link's text is the column `name`, formatted with `show`.
-export function recordColumn(
-    record: string, name = 'key', label = 'id', show = (value: string, _: Context) => value): ListColumn {
-  return column(
+export function recordColumn<Name extends string>(
+    record: string, name: Name, label = 'id', show = (value: string, _: Context) => value): ListColumn<Name> {
+  return column<Name>(
       name, label,
-      (value, context, row) =>
+      (value, context, row: object&Partial<Cells<'key'|'id'|'cancelled'>>) =>
           [link(`/record/${record}/${row['key'] ?? row['id']}`, h('bdi', {}, show(value, context))),
            row['cancelled'] ? [' ', statusTag('cancelled')] : null]);
 }
 
-export const textColumn = (name: string, label = name) => column(name, label, (value) => h('bdi', {}, value));
-export const choiceColumn = (name: string, label = name) =>
+export const textColumn = <Name extends string>(name: Name, label: string = name) =>
+    column(name, label, (value) => h('bdi', {}, value));
+export const choiceColumn = <Name extends string>(name: Name, label: string = name) =>
     column(name, label, (value) => capitalized(translateName(value)));
-export const partyColumn = (name: string, label = name) =>
+export const partyColumn = <Name extends string>(name: Name, label: string = name) =>
     column(name, label, (code, context) => partyLink(context, code));
-export const dayColumn = (name: string, label = name) =>
+export const dayColumn = <Name extends string>(name: Name, label: string = name) =>
     column(name, label, (value) => h('span', {class: 'whole'}, day(value)));
-export const periodColumn = (name: string) => column(name, 'period', periodName);
-export const statusColumn = (name = 'state', label = 'state') => column(name, label, statusTag);
-export const weightColumn = (name: string, label: string) => numeric(column(name, label, carats));
-export const countColumn = (name: string, label = name) => numeric(column(name, label, count));
+export const periodColumn = <Name extends string>(name: Name) => column(name, 'period', periodName);
+export const statusColumn = <Name extends string>(name: Name, label = 'state') => column(name, label, statusTag);
+export const weightColumn = <Name extends string>(name: Name, label: string) => numeric(column(name, label, carats));
+export const countColumn = <Name extends string>(name: Name, label: string = name) =>
+    numeric(column(name, label, count));
 
 /// Returns a status column for a record that ends at the time in the column `name`. It shows the state `after` once
 /// that time has passed, and `before` until then.
-export function endColumn(name: string, before: string, after: string): ListColumn {
+export function endColumn<Name extends string>(name: Name, before: string, after: string): ListColumn<Name> {
   return ({ledger}) =>
              ({label: labelOf('state'), cell: (row) => statusTag(ledger.hasPassed(row[name]) ? after : before)});
 }

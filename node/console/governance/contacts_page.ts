@@ -21,7 +21,7 @@ function keptByChair({signer, participants, ledger}: Context): string[] {
       .map(({code}) => String(code));
 }
 
-function mayChange(context: Context, {participant, office}: Row): boolean {
+function mayChange(context: Context, {participant, office}: Row<'contacts_offices'>): boolean {
   const {key} = context.ledger;
   if (participant !== key?.party) return keptByChair(context).includes(String(participant));
   return key?.kind === 'root' || (key?.kind === 'body' && office === key.holder);
@@ -35,10 +35,11 @@ function openForm({ledger, done}: Context, event: string, fixed: Fields, values:
   void startEvent(ledger, openStep(), event, {...presets, ...text}, done);
 }
 
-function rowButtons(context: Context, contact: Row): Child {
+function rowButtons(context: Context, contact: Row<'contacts_offices'>): Child {
   if (!mayChange(context, contact)) return null;
   const fixed = {participant: String(contact['participant']), holder: String(contact['office'] ?? '')};
-  const values = Object.fromEntries(['name', 'phone', 'email', 'website'].map((name) => [name, contact[name] ?? '']));
+  const values =
+      Object.fromEntries((['name', 'phone', 'email', 'website'] as const).map((name) => [name, contact[name] ?? '']));
   const button = (text: TextKey, click: () => void) =>
       h('button', {type: 'button', class: 'link', 'aria-label': `${translate(text)}: ${contact['name']}`, click},
         translate(text));
@@ -47,7 +48,7 @@ function rowButtons(context: Context, contact: Row): Child {
       button('contact_withdraw', () => openForm(context, withdraw, fixed)));
 }
 
-function publishButtons(context: Context, contacts: Row[]): Child {
+function publishButtons(context: Context, contacts: Row<'contacts_offices'>[]): Child {
   const {key} = context.ledger;
   if (!key || key.kind === 'observer' || !context.signer.signable(publish)) return null;
   const isOffice = key.kind === 'body';
@@ -60,18 +61,19 @@ function publishButtons(context: Context, contacts: Row[]): Child {
   ];
 }
 
-function authorityCell({nameOf}: Context, {participant, office, name, published_by: by, published}: Row): Child {
+function authorityCell(
+    {nameOf}: Context, {participant, office, name, published_by: by, published}: Row<'contacts_offices'>): Child {
   const note = by === participant ? translate('contact_published', {day: day(published)}) :
                                     translate('contact_published_by', {day: day(published), who: nameOf(String(by))});
   return [h('bdi', {}, name), h('br'), h('small', {}, office ? [h('bdi', {}, office), ' · '] : null, note)];
 }
 
-function directory(context: Context, contacts: Row[]): HTMLElement {
-  const address = (label: TextKey, kind: 'phone'|'email'|'website'): Column<Row> => ({
+function directory(context: Context, contacts: Row<'contacts_offices'>[]): HTMLElement {
+  const address = (label: TextKey, kind: 'phone'|'email'|'website'): Column<Row<'contacts_offices'>> => ({
     label: translate(label),
     cell: (row) => contactLink(kind, row[kind]) ?? h('span', {class: 'soft'}, translate('not_reported'))
   });
-  const columns: Column<Row>[] = [
+  const columns: Column<Row<'contacts_offices'>>[] = [
     {
       label: translate('field_participant'),
       isUnlabelled: true,

@@ -10,8 +10,8 @@ import {Signer} from './signers';
 export interface Context {
   ledger: Ledger;
   signer: Signer;
-  participants: Row[];
-  observers: Row[];
+  participants: Row<'participants'>[];
+  observers: Row<'observers'>[];
   /// Returns the name of a participant, an observer, a working group or another country or organ. Returns any other
   /// code unchanged.
   nameOf: (code: string) => string;

@@ -5,7 +5,8 @@ export type Direction = 'export'|'import';
 
 /// Returns the address of the certificates that a figure of trade counts. `figure` may have the conditions
 /// `participant`, `partner`, `year` and `quarter` of the table `flows`.
-export function certificatesBehind(direction: Direction, {participant, partner, year, quarter}: Query): string {
+export function certificatesBehind(
+    direction: Direction, {participant, partner, year, quarter}: Query<'flows'>): string {
   const [exporter, importer] = direction === 'export' ? [participant, partner] : [partner, participant];
   const period = quarter ? {quarter} : year ? {'quarter.from': `${year}Q1`, 'quarter.to': `${year}Q4`} : {};
   return tablePage(`${direction}s`, {...exporter ? {exporter} : {}, ...importer ? {importer} : {}, ...period});

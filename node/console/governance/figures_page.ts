@@ -1,5 +1,5 @@
 // The page Statistics. Anybody sees the published figures, and readers of certificates also see the ledger's trade.
-import {Query, unlessForbidden} from '../api/ledger';
+import {Selected, unlessForbidden} from '../api/ledger';
 import {Child, h, replace} from '../ui/dom';
 import {card, emptyState, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
@@ -27,11 +27,11 @@ interface Source {
   lead: string;
   years: string[];  ///< newest first
   /// `width` is the available width in pixels.
-  render: (selection: Query, width: number) => Child | Promise<Child>;
+  render: (selection: Selected, width: number) => Child | Promise<Child>;
 }
 
 function ledgerSource(context: Context, years: string[], isOwnTrade: boolean): Source {
-  const render = async (selection: Query, width: number) => {
+  const render = async (selection: Selected, width: number) => {
     const span = selection['year'] || years.length < 2 ? 'quarter' : 'year';
     const notice = isOwnTrade ? alertBox('progress', translate('figures_own_trade')) : null;
     return [notice, await new TradeCharts(context, selection, span).render(width)];

@@ -1,6 +1,6 @@
 // Pages that consist of lists of records. Each list carries the buttons that create its records.
-import {SmallTable} from '../api/bounded_queries';
-import {Query, Row, Table, tablePage} from '../api/ledger';
+import {BoundedQuery, SmallTable} from '../api/bounded_queries';
+import {AnyTable, ColumnName, Query, Row, Table, TableName, tablePage, UrlQuery, withQuery} from '../api/ledger';
 import {navigationOf} from '../frame/navigation';
 import {csvButton} from '../tables/table_view';
 import {choiceInAddress} from '../ui/address';
@@ -14,33 +14,25 @@ import {TextKey, translate} from '../words/words';
 import {ListColumn} from './cells';
 import {Context, deniedText, isForbidden} from './context';
 import {draftChooser, eventButtons} from './event_forms';
-import {withSelection} from './selection';
 
 type WithEmptyText<Key> = Key extends `list_${infer Name}_empty` ? Name : never;
 
-interface ListLayout {
+interface ListLayout<T extends TableName> {
   name: WithEmptyText<TextKey>;  ///< selects the texts list_NAME and list_NAME_empty
-  columns: ListColumn[];
-  query?: Query;
-  record?: string;           ///< the kind of record in each row, as in its state key
-  events?: string[];         ///< the events that the list offers; the most common one comes first
-  partyColumn?: string;      ///< limits the list to the page's party, if the page has one
-  isDownloadable?: boolean;  ///< offers the list's rows as a CSV file
+  columns: ListColumn<ColumnName<T>>[];
+  query?: Query<T>;
+  record?: string;              ///< the kind of record in each row, as in its state key
+  events?: string[];            ///< the events that the list offers; the most common one comes first
+  partyColumn?: ColumnName<T>;  ///< limits the list to the page's party, if the page has one
+  isDownloadable?: boolean;     ///< offers the list's rows as a CSV file
+  /// Filters and sorts the rows in the browser. Such a list loads all rows, and shows them on one page.
+  arrange?: T extends SmallTable|AnyTable?(rows: Row<T>[], context: Context) => Row<T>[]: never;
 }
 
-interface PagedList extends ListLayout {
-  table: string;
-  arrange?: undefined;
-}
+export type List = ListLayout<AnyTable>&{table: AnyTable};
 
-/// A list that loads all rows, and shows them on one page.
-interface ArrangedList extends ListLayout {
-  table: SmallTable;
-  /// Filters and sorts the rows in the browser.
-  arrange: (rows: Row[], context: Context) => Row[];
-}
-
-export type List = PagedList|ArrangedList;
+/// Returns a list of a table's rows. The type check compares the layout with that table's columns.
+export const listOf = <T extends TableName>(table: T, layout: ListLayout<T>) => ({...layout, table}) as unknown as List;
 
 export interface ListTab {
   id: string;
@@ -63,7 +55,7 @@ function recordFinder(record: string): HTMLElement {
 
 class ListCard {
   private readonly body = h('div', {class: 'records', tabindex: -1});
-  private readonly query: Query;
+  private readonly query: UrlQuery;
 
   constructor(private readonly context: Context, private readonly list: List, party: string|undefined) {
     this.query = {...list.query, ...list.partyColumn && party ? {[list.partyColumn]: party} : {}};
@@ -78,10 +70,13 @@ class ListCard {
     return element;
   }
 
-  private async fetch(offset: number): Promise<Pick<Table, 'rows'|'more'>> {
+  private async fetch(offset: number): Promise<Pick<Table<Row<AnyTable>>, 'rows'|'more'>> {
     const {list, context} = this;
     if (!list.arrange) return context.ledger.table(list.table, {...this.query, limit: rowsPerPage, offset});
-    return {rows: list.arrange(await context.ledger.query(list.table, this.query), context), more: false};
+    return {
+      rows: list.arrange(await context.ledger.query(list.table, this.query as UrlQuery & BoundedQuery), context),
+      more: false
+    };
   }
 
   private async showPage(offset: number): Promise<void> {
@@ -95,9 +90,9 @@ class ListCard {
     }
   }
 
-  private content({rows, more}: Pick<Table, 'rows'|'more'>, offset: number): Child {
+  private content({rows, more}: Pick<Table<Row<AnyTable>>, 'rows'|'more'>, offset: number): Child {
     if (rows.length === 0) return emptyState(translate(`list_${this.list.name}_empty`));
-    const isUsed = ({cell}: Column<Row>) => rows.some((row) => cell(row) !== null);
+    const isUsed = ({cell}: Column<Row<AnyTable>>) => rows.some((row) => cell(row) !== null);
     const columns = this.list.columns.map((column) => column(this.context)).filter(isUsed);
     const {table, record, isDownloadable} = this.list;
     const turn = (text: TextKey, first: number) => {
@@ -126,12 +121,10 @@ export function tabOf(all: ListTab[], id = choiceInAddress('list', all.map((tab)
 }
 
 /// Renders the links to the tabs of the page at `path`. The links keep the `selection`.
-export function tabBar(path: string, all: ListTab[], current: ListTab, selection: Query = {}): HTMLElement {
-  const links = all.map(({id, title}) => ({
-                          address: withSelection(path, {list: id, ...selection}),
-                          text: translate(title),
-                          isCurrent: id === current.id
-                        }));
+export function tabBar(path: string, all: ListTab[], current: ListTab, selection: UrlQuery = {}): HTMLElement {
+  const links = all.map(
+      ({id, title}) =>
+          ({address: withQuery(path, {list: id, ...selection}), text: translate(title), isCurrent: id === current.id}));
   return h('div', {class: 'page-tabs noprint'}, tabs(translate('page_sections'), links));
 }
 

@@ -1,5 +1,5 @@
 // The scheme's membership at a glance: the participants, the countries that they represent, and the Chair.
-import {Row, unlessForbidden} from '../api/ledger';
+import {ColumnName, Row, unlessForbidden} from '../api/ledger';
 import {isUnconnected} from '../api/unconnected';
 import {Child, h, link} from '../ui/dom';
 import {card, facts} from '../ui/layout';
@@ -10,14 +10,16 @@ import {Context} from './context';
 import {countriesOf} from './participant_lists';
 
 /// Returns the rows of the table `territories_holders` that apply now, apart from the participants' own codes.
-export async function currentTerritories({ledger}: Context): Promise<Row[]> {
-  const applies = ({from, to}: Row) => (from === undefined || ledger.hasPassed(from)) && !ledger.hasPassed(to);
+export async function currentTerritories({ledger}: Context): Promise<Row<'territories_holders'>[]> {
+  const applies = ({from, to}: Row<'territories_holders'>) =>
+      (from === undefined || ledger.hasPassed(from)) && !ledger.hasPassed(to);
   return (await ledger.query('territories_holders')).filter((row) => applies(row) && row['key'] !== row['participant']);
 }
 
 /// Renders the countries and territories that a participant represents, or null if it represents only itself. The
 /// ledger always has their number, but need not name them.
-export function representedCountries(participant: Row, territories: Row[]): Child {
+export function representedCountries(
+    participant: Row<'participants'>, territories: Row<'territories_holders'>[]): Child {
   const countries = countriesOf(participant);
   const names = territories.filter((territory) => territory['participant'] === participant['code'])
                     .map(({key}) => regionName(String(key)))
@@ -28,7 +30,8 @@ export function representedCountries(participant: Row, territories: Row[]): Chil
   return translate(names.length < countries ? 'countries_some' : 'countries_all', values);
 }
 
-function totals({ledger, observers}: Context, members: Row[], visits: Row[]|undefined): HTMLElement {
+function totals(
+    {ledger, observers}: Context, members: Row<'participants'>[], visits: Row<'visits'>[]|undefined): HTMLElement {
   const countries = members.reduce((sum, participant) => sum + countriesOf(participant), 0);
   const visited = visits && {count: count(visits.filter((row) => row['visited']).length), all: count(visits.length)};
   return headlineFigures([
@@ -43,8 +46,8 @@ function totals({ledger, observers}: Context, members: Row[], visits: Row[]|unde
   ]);
 }
 
-function chairCard(context: Context, chair: Row): HTMLElement {
-  const holder = (office: string):
+function chairCard(context: Context, chair: Row<'chair'>): HTMLElement {
+  const holder = (office: ColumnName<'chair'>):
       [string, Child] => [labelOf(office), chair[office] && partyLink(context, String(chair[office]))];
   return card(
       translate('list_chair'),

@@ -1,5 +1,5 @@
 // The lists of the page Participants, and of each participant's own page.
-import {Row} from '../api/ledger';
+import {Cell, Cells, Row} from '../api/ledger';
 import {isUnconnected} from '../api/unconnected';
 import {Child, h, link} from '../ui/dom';
 import {tag} from '../ui/status';
@@ -7,10 +7,10 @@ import {capitalized, count, language, optionalText, translate, translateName} fr
 
 import {choiceColumn, column, countColumn, dayColumn, endColumn, partyColumn, recordColumn, statusColumn, textColumn} from './cells';
 import {Context} from './context';
-import {List, ListTab} from './lists';
+import {List, listOf, ListTab} from './lists';
 
 /// Renders the membership status of a row of the table `participants`.
-export function membershipTag(participant: Row, {ledger}: Context): HTMLElement {
+export function membershipTag(participant: Row<'participants'>, {ledger}: Context): HTMLElement {
   if (ledger.hasPassed(participant['withdrawn'])) return tag('waiting', translate('membership_former'), 'back');
   if (participant['withdrawn']) return tag('attention', translate('membership_leaving'));
   return isUnconnected(participant) ? tag('waiting', translate('membership_unconnected'), 'info') :
@@ -18,22 +18,21 @@ export function membershipTag(participant: Row, {ledger}: Context): HTMLElement 
 }
 
 /// Returns the number of countries that a participant represents. A genesis document may omit it for a single country.
-export function countriesOf({member_states: states}: Row): number {
+export function countriesOf({member_states: states}: Row<'participants'>): number {
   return Number(states) || 1;
 }
 
-export function roleName(role: Row[string]): string|undefined {
+export function roleName(role: Cell): string|undefined {
   return role === undefined ? undefined : optionalText(`role_${role}`) ?? capitalized(String(role));
 }
 
-function byName(rows: Row[], {nameOf}: Context): Row[] {
+function byName<R extends Cells<'code'>>(rows: R[], {nameOf}: Context): R[] {
   return [...rows].sort(
       (one, other) => nameOf(String(one['code'])).localeCompare(nameOf(String(other['code'])), language));
 }
 
-const participants: List = {
+const participants = listOf('participants', {
   name: 'participants',
-  table: 'participants',
   events: ['participant.admit', 'participant.add_unconnected', 'key.assign', 'stock.add'],
   arrange: byName,
   isDownloadable: true,
@@ -42,19 +41,17 @@ const participants: List = {
     () => ({label: translate('countries_represented'), isNumber: true, cell: (row) => count(countriesOf(row))}),
     column('code', 'state', (_, context, row) => membershipTag(row, context)), dayColumn('admitted')
   ]
-};
+});
 
-const observers: List = {
+const observers = listOf('observers', {
   name: 'observers',
-  table: 'observers',
   events: ['observer.admit'],
   arrange: byName,
   columns: [partyColumn('code', 'name'), choiceColumn('kind'), dayColumn('admitted'), dayColumn('left')]
-};
+});
 
-const applications: List = {
+const applications = listOf('applications', {
   name: 'applications',
-  table: 'applications',
   record: 'application',
   query: {order: '-received'},
   events: ['roll.apply'],
@@ -62,29 +59,27 @@ const applications: List = {
     recordColumn('application', 'name', 'applicant'), dayColumn('received'),
     statusColumn('recommendation', 'recommendation'), dayColumn('admitted')
   ]
-};
+});
 
-const prefixRequests: List = {
+const prefixRequests = listOf('prefix_requests', {
   name: 'prefix_requests',
-  table: 'prefix_requests',
   record: 'prefix-request',
   events: ['prefix.register'],
   columns: [
     recordColumn('prefix-request', 'prefix', 'prefix'), partyColumn('participant'),
     endColumn('done', 'open', 'in force')
   ]
-};
+});
 
-const mergers: List = {
+const mergers = listOf('mergers', {
   name: 'mergers',
-  table: 'mergers',
   record: 'merger',
   events: ['participant.merge'],
   columns: [
     recordColumn('merger', 'code', 'participant', (code, {nameOf}) => nameOf(code)), partyColumn('into'),
     endColumn('done', 'open', 'in force')
   ]
-};
+});
 
 export const membershipTabs: ListTab[] = [
   {id: 'participants', title: 'list_participants', lists: [participants]},
@@ -95,7 +90,7 @@ export const membershipTabs: ListTab[] = [
 const keyDigitsShown = 16;
 const shortKey = (key: string) => h('code', {dir: 'ltr'}, `${key.slice(0, keyDigitsShown)}…`);
 
-function keyLink({public_key: key, holder, kind}: Row): Child {
+function keyLink({public_key: key, holder, kind}: Row<'key_status'>): Child {
   return link(`/record/key/${key}`, holder ?? keyKindName(String(kind)));
 }
 
@@ -103,9 +98,8 @@ export function keyKindName(kind: string): string {
   return optionalText(`key_kind_${kind}`) ?? capitalized(translateName(kind));
 }
 
-const keys: List = {
+const keys = listOf('key_status', {
   name: 'keys',
-  table: 'key_status',
   record: 'key',
   query: {order: 'kind'},
   partyColumn: 'participant',
@@ -114,60 +108,50 @@ const keys: List = {
     column('public_key', 'holder', (_, __, row) => keyLink(row)), column('kind', 'kind', keyKindName),
     column('public_key', 'public_key', shortKey), statusColumn('status'), choiceColumn('recovery_key')
   ]
-};
+});
 
 const nodeColumns = [textColumn('node_address'), column('node_key', 'public_key', shortKey)];
 
-const validator: List = {
+const validator = listOf('validators_validators', {
   name: 'validator',
-  table: 'validators_validators',
   partyColumn: 'participant',
   events: ['node.register', 'node.set_address', 'node.retire'],
   columns: nodeColumns
-};
+});
 
-const candidate: List = {
-  name: 'candidate',
-  table: 'candidates_nodes',
-  partyColumn: 'participant',
-  columns: nodeColumns
-};
+const candidate = listOf('candidates_nodes', {name: 'candidate', partyColumn: 'participant', columns: nodeColumns});
 
-const prefixes: List = {
+const prefixes = listOf('prefixes_holders', {
   name: 'prefixes',
-  table: 'prefixes_holders',
   partyColumn: 'participant',
   events: ['prefix.register'],
   columns: [
     textColumn('key', 'prefix'), dayColumn('from'), dayColumn('to'),
     column('digits', 'digits', (digits) => Number(digits) || null)
   ]
-};
+});
 
-const specimens: List = {
+const specimens = listOf('specimens_papers', {
   name: 'specimens',
-  table: 'specimens_papers',
   partyColumn: 'key',
   events: ['specimen.publish'],
   columns:
       [recordColumn('specimens', 'features', 'features'), dayColumn('from_date', 'from'), dayColumn('to_date', 'to')]
-};
+});
 
-const receiptPolicies: List = {
+const receiptPolicies = listOf('participants_receipt_policies', {
   name: 'receipt_policies',
-  table: 'participants_receipt_policies',
   partyColumn: 'key',
   events: ['participant.receipts'],
   columns: [column('policy', 'policy', (policy) => optionalText(`policy_${policy}`) ?? policy), dayColumn('from')]
-};
+});
 
-const recognitions: List = {
+const recognitions = listOf('recognitions', {
   name: 'recognitions',
-  table: 'recognitions',
   partyColumn: 'importer',
   events: ['recognition.declare'],
   columns: [partyColumn('participant'), dayColumn('from'), textColumn('cause')]
-};
+});
 
 /// The events that end a party's membership, which its own page offers in its heading.
 export const leavingEvents = ['participant.withdraw', 'observer.leave'];
@@ -182,21 +166,19 @@ export const partyTabs: ListTab[] = [
 
 /// The lists of the page Network.
 export const networkLists: List[] = [
-  {
+  listOf('network_parameter_changes', {
     name: 'rule_changes',
-    table: 'network_parameter_changes',
     query: {order: '-from'},
     events: ['rules.begin', 'rule.change'],
     columns: [choiceColumn('parameter'), countColumn('value'), dayColumn('from')]
-  },
-  {
+  }),
+  listOf('evidence', {
     name: 'evidence',
-    table: 'evidence',
     record: 'evidence',
     events: ['evidence.report'],
     columns: [
       recordColumn('evidence', 'participant', 'participant', (code, {nameOf}) => nameOf(code)),
       partyColumn('reported_by'), dayColumn('at')
     ]
-  },
+  }),
 ];

@@ -1,6 +1,6 @@
 // The page of a participant or an observer: its membership, measures and yearly figures, and its keys and settings.
 import {isConfidential} from '../api/confidentiality';
-import {Row, tablePage, unlessForbidden} from '../api/ledger';
+import {Cell, Row, tablePage, unlessForbidden, withQuery} from '../api/ledger';
 import {hasPartialTotals, isUnconnected} from '../api/unconnected';
 import {notReported} from '../charts/chart';
 import {subjectPage} from '../frame/search';
@@ -21,32 +21,35 @@ import {currentTerritories, representedCountries} from './membership_overview';
 import {leavingEvents, membershipTag, partyTabs, roleName} from './participant_lists';
 import {PublishedCharts} from './published_charts';
 import {visitDate, visitTag} from './review_lists';
-import {withSelection} from './selection';
 
 type Statistic = 'production'|'trade';
 
 /// Renders a year's weight from the column `weight`, and the number of certificates from the column `certificates`.
 /// The figure is marked if the year's statistics of this `kind` are incomplete, or if the ledger has only a part of the
 /// participant's trade. A zero with such a mark is not a result, and reads "Not reported".
-function figure(year: Row, kind: Statistic, records: string, weight: string, certificates = ''): Child {
+function figure(
+    year: Row<'summary'>, kind: Statistic, records: string, weight: keyof typeof year,
+    certificates?: typeof weight): Child {
   const isPartial = kind === 'trade' && year['coverage'] === 'partial';
   const isIncomplete = String(year['incomplete'] ?? '').includes(kind);
   const mark = isPartial ? translate('name_partial') : isIncomplete ? translate('name_incomplete') : '';
   if (year[weight] === undefined || (mark && year[weight] === 0)) return notReported();
-  const counted =
-      year[certificates] === undefined ? '' : translateCount('year_certificates', Number(year[certificates]));
+  const counted = !certificates || year[certificates] === undefined ?
+      '' :
+      translateCount('year_certificates', Number(year[certificates]));
   return [link(records, carats(year[weight])), h('small', {}, [counted, mark].filter(Boolean).join(' · '))];
 }
 
 /// Returns the columns for rows of the table `summary`. `tradeYears` are the years in which the participant has
 /// certificates on the ledger. The trade of other years comes from its reports.
-function yearColumns({code = '', role}: Row, tradeYears: Row[string][]): Column<Row>[] {
-  const yearCell = ({year = ''}: Row) => link(tablePage('yearbook', {participant: code, year, limit: 1000}), year);
-  const reports = ({year}: Row) => reportsBehind(String(code), String(year));
-  const production = (row: Row) => role === 'trader' && !row['mined_centicarats'] ?
+function yearColumns({code = '', role}: Row<'participants'>, tradeYears: Cell[]): Column<Row<'summary'>>[] {
+  const yearCell = ({year = ''}: Row<'summary'>) =>
+      link(tablePage('yearbook', {participant: code, year, limit: 1000}), year);
+  const reports = ({year}: Row<'summary'>) => reportsBehind(String(code), String(year));
+  const production = (row: Row<'summary'>) => role === 'trader' && !row['mined_centicarats'] ?
       translate('no_mines') :
       figure(row, 'production', reports(row), 'mined_centicarats');
-  const trade = (direction: Direction) => (row: Row) => {
+  const trade = (direction: Direction) => (row: Row<'summary'>) => {
     const {year = ''} = row;
     const records = tradeYears.includes(year) ? certificatesBehind(direction, {participant: code, year}) : reports(row);
     return figure(row, 'trade', records, `${direction}ed_centicarats`, `${direction}s`);
@@ -59,14 +62,14 @@ function yearColumns({code = '', role}: Row, tradeYears: Row[string][]): Column<
 }
 
 /// Renders the yearly figures. A reader who may not see the ledger's totals gets the published statistics.
-async function yearsCard(context: Context, participant: Row): Promise<HTMLElement> {
+async function yearsCard(context: Context, participant: Row<'participants'>): Promise<HTMLElement> {
   const {ledger} = context;
   const selection = {participant: String(participant['code'])};
   const totals = await seesOnlyOwnTrade(context) ? undefined : await unlessForbidden(Promise.all([
     ledger.query('summary', {...selection, order: '-year'}), ledger.query('flows', {...selection, sums: 'year'})
   ]));
   const links = [
-    link(withSelection('/figures', totals ? selection : {list: 'published', ...selection}), translate('view_charts')),
+    link(withQuery('/figures', totals ? selection : {list: 'published', ...selection}), translate('view_charts')),
     totals && isConfidential(ledger) ? link(tablePage('totals', selection), translate('table_totals')) : null
   ];
   if (!totals) {
@@ -87,7 +90,7 @@ async function yearsCard(context: Context, participant: Row): Promise<HTMLElemen
 }
 
 /// Renders the state of the participant's review visit, or null if the table `visits` has no row for it.
-function visitCard(visit: Row|undefined): HTMLElement|null {
+function visitCard(visit: Row<'visits'>|undefined): HTMLElement|null {
   if (!visit) return null;
   const content = facts([
     [labelOf('state'), visitTag(visit)],
@@ -100,7 +103,8 @@ function visitCard(visit: Row|undefined): HTMLElement|null {
 }
 
 /// `more` holds further pairs of a label and a value.
-function membershipFacts(context: Context, party: Row, more: [string, Child][] = []): HTMLElement {
+function membershipFacts(
+    context: Context, party: Partial<Row<'participants'>&Row<'observers'>>, more: [string, Child][] = []): HTMLElement {
   const {code, role, kind, admitted, connected, withdrawn, left, successor} = party;
   const content = facts([
     [labelOf('code'), code], [labelOf('role'), roleName(role)],
@@ -115,14 +119,14 @@ function membershipFacts(context: Context, party: Row, more: [string, Child][] =
 
 const withoutEvents = (list: List): List => ({...list, events: []});
 
-async function participantOverview(context: Context, participant: Row): Promise<Child> {
+async function participantOverview(context: Context, participant: Row<'participants'>): Promise<Child> {
   const {ledger} = context;
   const {code = '', withdrawn} = participant;
-  const [measures, years, territories, [chair = {}], visits] = await Promise.all([
+  const [measures, years, territories, [chair], visits] = await Promise.all([
     ledger.query('measures', {target: code}), yearsCard(context, participant), currentTerritories(context),
     ledger.query('chair'), unlessForbidden(ledger.query('visits', {participant: code}))
   ]);
-  const office = ['chair', 'vice_chair', 'next_vice_chair'].find((one) => chair[one] === code);
+  const office = (['chair', 'vice_chair', 'next_vice_chair'] as const).find((one) => chair?.[one] === code);
   const countries = representedCountries(participant, territories);
   const lists = [measuresInForce, liftedMeasures].filter(({arrange}) => arrange?.(measures, context).length);
   const isLeaving = withdrawn && !ledger.hasPassed(withdrawn);
@@ -135,7 +139,7 @@ async function participantOverview(context: Context, participant: Row): Promise<
   ];
 }
 
-function tabsOf(participant: Row|undefined): ListTab[] {
+function tabsOf(participant: Row<'participants'>|undefined): ListTab[] {
   if (!participant) return partyTabs.slice(0, 2);
   return isUnconnected(participant) ? partyTabs.slice(0, 1) : partyTabs;
 }

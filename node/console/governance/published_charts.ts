@@ -1,7 +1,7 @@
 // The published statistics of the selected participant and year, as charts and a table. Each figure links to a narrower
 // selection, down to the reports of one participant for one year.
 import {isConfidential} from '../api/confidentiality';
-import {Query, Row, tablePage} from '../api/ledger';
+import {Row, Selected, tablePage, withQuery} from '../api/ledger';
 import {Bar, bars, largestBars, notReported} from '../charts/chart';
 import {Standing, statusLegend, statusText} from '../tables/table_cells';
 import {csvButton} from '../tables/table_view';
@@ -14,29 +14,30 @@ import {labelOf} from './cells';
 import {Context} from './context';
 import {certificatesBehind, reportsBehind} from './figure_records';
 import {Apart, apartIn, Figure, figureOf, periodsOf, quantities, Quantity} from './published_figures';
-import {selectionName, withSelection} from './selection';
+import {selectionName} from './selection';
 
 /// A year or a participant within the selection.
 interface Line {
   label: string;
-  selection: Query;
-  rows: Row[];
+  selection: Selected;
+  rows: Row<'published'>[];
 }
 
 const titleOf = (quantity: Quantity) => labelOf(`${quantity === 'mined' ? 'produced' : quantity}_carats`);
-const addressOf = ({selection}: Line) => withSelection('/figures', {list: 'published', ...selection});
+const addressOf = ({selection}: Line) => withQuery('/figures', {list: 'published', ...selection});
 
 export class PublishedCharts {
-  private readonly rows: Row[];
+  private readonly rows: Row<'published'>[];
   /// The participants of the selected year, or else the years.
   private readonly lines: Line[];
 
   /// `published` holds at least the selected rows of that table. `readsRecords` is true if the reader may see all
   /// reports and certificates.
   constructor(
-      private readonly context: Context, published: Row[], private readonly selection: Query,
+      private readonly context: Context, published: Row<'published'>[], private readonly selection: Selected,
       private readonly readsRecords: boolean) {
-    this.rows = published.filter((row) => Object.entries(selection).every(([name, value]) => row[name] === value));
+    this.rows = published.filter(
+        (row) => Object.entries(selection).every(([name, value]) => row[name as keyof Selected] === value));
     this.lines = selection['year'] ? this.participantLines() : this.yearLines();
   }
 
@@ -73,7 +74,7 @@ export class PublishedCharts {
   }
 
   /// Returns the participants that were members during the selection's year.
-  private participantsOf({year}: Query): Row[] {
+  private participantsOf({year}: Selected): Row<'participants'>[] {
     return this.context.participants.filter(
         ({admitted = '', withdrawn = '9'}) =>
             String(admitted).slice(0, 4) <= String(year) && String(withdrawn) >= `${year}-01-02`);
@@ -135,7 +136,7 @@ export class PublishedCharts {
   }
 
   /// Returns the lines about a figure's value. `row` is its only row, unless the figure adds up several.
-  private valueLines(figure: Figure, quantity: Quantity, row: Row|undefined): string[] {
+  private valueLines(figure: Figure, quantity: Quantity, row: Row<'published'>|undefined): string[] {
     const standing = this.shownStanding(figure);
     const {value, reportedCenticarats} = row ? apartIn(row, quantity) : {} as Apart;
     const withStatus = (text: string) => [text, statusText(standing)].filter(Boolean).join(' · ');
@@ -157,7 +158,8 @@ export class PublishedCharts {
   }
 
   /// Renders the weight, and below it the value and the figure's limits. Without `participant`, the figure is a total.
-  private figureCell(rows: Row[], quantity: Quantity, participant?: string|number, address?: string): Child {
+  private figureCell(rows: Row<'published'>[], quantity: Quantity, participant?: string|number, address?: string):
+      Child {
     const figure = figureOf(rows, quantity);
     const {centicarats, reporters, isIncomplete} = figure;
     if (reporters === 0) {
@@ -179,7 +181,7 @@ export class PublishedCharts {
 
   /// Renders the figures of one participant and year, each with the reports and certificates behind it.
   private reportsTable(): HTMLElement {
-    const {rows: [row = {}], selection, readsRecords} = this;
+    const {rows: [row = {} as Row<'published'>], selection, readsRecords} = this;
     const participant = String(selection['participant']);
     const report = (period: string) =>
         h('li', {},

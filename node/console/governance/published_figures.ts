@@ -1,5 +1,5 @@
 // Adds up rows of the table `published`, and tells a missing or incomplete figure from a real one.
-import {Row} from '../api/ledger';
+import {ColumnName, Row} from '../api/ledger';
 import {asStatus, Standing, standingIn} from '../tables/table_cells';
 
 /// The prefixes of the table's columns.
@@ -17,7 +17,7 @@ export interface Figure extends Standing {
 const monthsPerYear = 12;
 
 /// Returns the periods of the reports behind a row's quantity. Trade is reported by quarter, and production is not.
-export function periodsOf(row: Row, quantity: Quantity): string[] {
+export function periodsOf(row: Row<'published'>, quantity: Quantity): string[] {
   const periods = String(row['periods'] ?? '').split(' ').filter(Boolean).sort();
   return periods.filter((period) => period.includes('Q') === (quantity !== 'mined'));
 }
@@ -34,17 +34,18 @@ function monthsIn(periods: string[]): number {
 }
 
 /// With confidential values, the dollars can cover other periods than the carats.
-function coversYear(row: Row, quantity: Quantity): boolean {
-  const ofValue = row[`${quantity}_cents`] === undefined ? undefined : row[`${quantity}_periods`];
+function coversYear(row: Row<'published'>, quantity: Quantity): boolean {
+  const ofValue =
+      quantity === 'mined' || row[`${quantity}_cents`] === undefined ? undefined : row[`${quantity}_periods`];
   return monthsIn(periodsOf(row, quantity)) >= monthsPerYear &&
       (ofValue === undefined || monthsIn(String(ofValue).split(' ')) >= monthsPerYear);
 }
 
 /// Returns the total of one quantity over `rows`.
-export function figureOf(rows: Row[], quantity: Quantity): Figure {
-  const [weight, value] = [`${quantity}_centicarats`, `${quantity}_cents`];
+export function figureOf(rows: Row<'published'>[], quantity: Quantity): Figure {
+  const [weight, value] = [`${quantity}_centicarats`, `${quantity}_cents`] as const;
   const reporting = rows.filter((row) => row[weight] !== undefined || row[value] !== undefined);
-  const valuesOf = (column: string) => reporting.flatMap((row) => row[column] ?? []).map(Number);
+  const valuesOf = (column: ColumnName<'published'>) => reporting.flatMap((row) => row[column] ?? []).map(Number);
   const sumOf = (values: number[]) => values.length > 0 ? values.reduce((sum, one) => sum + one) : undefined;
   const statuses = new Set(reporting.map((row) => row[`${quantity}_status`]));
   return {
@@ -64,10 +65,11 @@ export interface Apart {
   reportedCenticarats?: number;  ///< the weight in the latest reports, if the value belongs to another
 }
 
-export function apartIn(row: Row, quantity: Quantity): Apart {
-  const numberIn = (column: string) => row[column] === undefined ? undefined : Number(row[column]);
+export function apartIn(row: Row<'published'>, quantity: Quantity): Apart {
+  if (quantity === 'mined') return {};
+  const numberIn = (column: ColumnName<'published'>) => row[column] === undefined ? undefined : Number(row[column]);
   const cents = numberIn(`${quantity}_part_cents`);
-  const reportedCenticarats = numberIn(`reported_${quantity.replace(/ed$/, '')}_centicarats`);
+  const reportedCenticarats = numberIn(`reported_${quantity === 'exported' ? 'export' : 'import'}_centicarats`);
   const isComplete = ['proven', 'reported'].includes(String(row[`${quantity}_status`]));
   return {
     ...cents !== undefined && isComplete ? {value: {cents, centicarats: numberIn(`${quantity}_part_centicarats`)}} : {},

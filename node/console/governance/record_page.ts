@@ -1,7 +1,7 @@
 // The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
 // proof, and offers the events that act on it.
 import {awaitedApproval, endedWithRootKey} from '../api/key_status';
-import {Ledger, Row, unlessForbidden, unlessRefused} from '../api/ledger';
+import {Ledger, Row, tablePage, unlessForbidden, unlessRefused} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {localizedNames} from '../api/participant_names';
 import {personName} from '../api/person_names';
@@ -111,9 +111,14 @@ async function sectionsCard(ledger: Ledger, key: string, report: Fields): Promis
   if (!cited) return null;
   const {log_index: index = 0, position = 0, party} = cited;
   const sections = await documentRows(ledger, 'event_report_annual_sections', {log_index: index, position});
-  const documentCell = ({digest}: Row) => linkedDigest(ledger, 'digest', String(digest), {party: String(party)});
+  const documentCell = ({digest}: Row<'event_report_annual_sections'>) =>
+      linkedDigest(ledger, 'digest', String(digest), {party: String(party)});
   const columns = [
-    {label: translate('file_role_sections'), isUnlabelled: true, cell: ({title}: Row) => h('bdi', {}, title)},
+    {
+      label: translate('file_role_sections'),
+      isUnlabelled: true,
+      cell: ({title}: Row<'event_report_annual_sections'>) => h('bdi', {}, title)
+    },
     {label: translate('kind_document'), cell: documentCell}
   ];
   return card(translate('field_sections'), dataTable(columns, sections));
@@ -139,7 +144,8 @@ async function uncheckedNotice(ledger: Ledger, {participant, flow, period}: Fiel
   const [total] = await unlessForbidden(ledger.query('totals', {...query, limit: 1})) ?? [];
   if (total?.['unchecked_entries'] === undefined)
     return alertBox(
-        'attention', [translate('total_record_note'), ' ', link('/table/published', translate('table_of_published'))]);
+        'attention',
+        [translate('total_record_note'), ' ', link(tablePage('published'), translate('table_of_published'))]);
   const standing = standingIn(total, '');
   if (standing.unchecked === 0) return null;
   return alertBox('attention', `${capitalized(statusText(standing))}. ${translate('total_unchecked_text')}`);

@@ -1,6 +1,6 @@
 // The lists of the page Reports.
 import {Correction} from '../api/corrections';
-import {Row} from '../api/ledger';
+import {ColumnName, Row} from '../api/ledger';
 import {certificateLink} from '../records/certificate_link';
 import {correctionTag} from '../records/correction_status';
 import {stonesLink} from '../records/flow_links';
@@ -10,7 +10,7 @@ import {actionLabel, capitalized, carats, dutyHeading, optionalText, periodName,
 import {choiceColumn, column, countColumn, dayColumn, deadline, endColumn, labelOf, ListColumn, partyColumn, periodColumn, recordColumn, statusColumn, textColumn, weightColumn} from './cells';
 import {Context} from './context';
 import {openFormAbout} from './event_forms';
-import {List, ListTab} from './lists';
+import {listOf, ListTab} from './lists';
 import {recommendations, reviews} from './review_lists';
 
 /// The event that fulfils each duty in the view `report_duties`.
@@ -20,7 +20,7 @@ const reportEvents: Record<string, string> = {
   report_of_year: 'report.annual',
 };
 
-function submitButton({duty_id: id, about}: Row, context: Context): Child {
+function submitButton({duty_id: id, about}: Row<'report_duties'>, context: Context): Child {
   const kind = context.signer.signable(reportEvents[String(id)] ?? '');
   if (!kind) return null;
   const click = () => void openFormAbout(context, kind, String(about));
@@ -28,9 +28,8 @@ function submitButton({duty_id: id, about}: Row, context: Context): Child {
   return h('button', {type: 'button', title: name, click}, translate('submit_report'));
 }
 
-const reportsDue: List = {
+const reportsDue = listOf('report_duties', {
   name: 'reports_due',
-  table: 'report_duties',
   query: {order: 'due'},
   partyColumn: 'participant',
   columns: [
@@ -44,21 +43,20 @@ const reportsDue: List = {
       cell: (row) => submitButton(row, context)
     })
   ]
-};
+});
 
 /// Returns the column of a weight that the reports of one kind of period have: "H" for half-years, "Q" for quarters. A
 /// record without a version holds only a notice of delay, so its zeros are not figures.
-function reportedWeight(name: string, label: string, periodKind: 'H'|'Q'): ListColumn {
-  const cell = (row: Row) => {
+function reportedWeight(name: ColumnName<'statistics'>, label: string, periodKind: 'H'|'Q'): ListColumn<typeof name> {
+  const cell = (row: Row<'statistics'>) => {
     if (!String(row['period']).includes(periodKind)) return null;
     return row['version'] ? carats(row[name]) : translate('not_reported');
   };
   return () => ({label: labelOf(label), isNumber: true, cell});
 }
 
-const statistics: List = {
+const statistics = listOf('statistics', {
   name: 'statistics',
-  table: 'statistics',
   record: 'statistics',
   query: {order: '-period'},
   partyColumn: 'participant',
@@ -69,23 +67,21 @@ const statistics: List = {
     reportedWeight('exported_centicarats', 'exported_carats', 'Q'),
     reportedWeight('imported_centicarats', 'imported_carats', 'Q'), dayColumn('reported')
   ]
-};
+});
 
-const statisticsQueries: List = {
+const statisticsQueries = listOf('statistics_queries', {
   name: 'queries',
-  table: 'statistics_queries',
   record: 'statistics-query',
   query: {order: '-at'},
   events: ['stats.query'],
   columns: [
-    recordColumn('statistics-query'), partyColumn('asked_by'), partyColumn('addressee'), periodColumn('period'),
+    recordColumn('statistics-query', 'key'), partyColumn('asked_by'), partyColumn('addressee'), periodColumn('period'),
     endColumn('answered', 'open', 'answered')
   ]
-};
+});
 
-const annualReports: List = {
+const annualReports = listOf('annual_reports', {
   name: 'annual_reports',
-  table: 'annual_reports',
   record: 'annual-report',
   query: {order: '-year'},
   events: ['report.annual'],
@@ -93,86 +89,85 @@ const annualReports: List = {
     recordColumn('annual-report', 'participant', 'participant', (code, {nameOf}) => nameOf(code)), textColumn('year'),
     countColumn('infringements'), dayColumn('reported')
   ]
-};
+});
 
-const indications: List = {
+const indications = listOf('indications', {
   name: 'indications',
-  table: 'indications',
   record: 'indication',
   query: {order: '-raised'},
   events: ['indication.raise'],
-  columns: [recordColumn('indication'), partyColumn('about'), textColumn('text'), statusColumn(), dayColumn('raised')]
-};
+  columns: [
+    recordColumn('indication', 'key'), partyColumn('about'), textColumn('text'), statusColumn('state'),
+    dayColumn('raised')
+  ]
+});
 
-const plans: List = {
+const plans = listOf('plans', {
   name: 'plans',
-  table: 'plans',
   record: 'plan',
   events: ['plan.propose'],
-  columns: [recordColumn('plan'), partyColumn('participant'), textColumn('cause'), statusColumn()]
-};
+  columns: [recordColumn('plan', 'key'), partyColumn('participant'), textColumn('cause'), statusColumn('state')]
+});
 
-const assistance: List = {
+const assistance = listOf('needs', {
   name: 'assistance',
-  table: 'needs',
   record: 'need',
   query: {order: '-raised'},
   events: ['assistance.need'],
-  columns: [recordColumn('need'), partyColumn('participant'), textColumn('text'), statusColumn(), partyColumn('donor')]
-};
+  columns: [
+    recordColumn('need', 'key'), partyColumn('participant'), textColumn('text'), statusColumn('state'),
+    partyColumn('donor')
+  ]
+});
 
 /// A record stays pending after its deadline.
-function correctionState(state: string, {ledger}: Context, {until}: Row): Child {
+function correctionState(state: string, {ledger}: Context, {until}: Row<'corrections'>): Child {
   return correctionTag(state === 'pending' && ledger.hasPassed(until) ? 'lapsed' : state as Correction['state']);
 }
 
-const corrections: List = {
+const corrections = listOf('corrections', {
   name: 'corrections',
-  table: 'corrections',
   record: 'correction',
   query: {order: '-proposed'},
   columns: [
-    recordColumn('correction'), partyColumn('participant'), column('action', 'kind', (action) => actionLabel(action)),
-    textColumn('cause'), dayColumn('proposed', 'opened'), column('state', 'state', correctionState)
+    recordColumn('correction', 'key'), partyColumn('participant'),
+    column('action', 'kind', (action) => actionLabel(action)), textColumn('cause'), dayColumn('proposed', 'opened'),
+    column('state', 'state', correctionState)
   ]
-};
+});
 
-const licences: List = {
+const licences = listOf('licences', {
   name: 'licences',
-  table: 'licences',
   record: 'licence',
   partyColumn: 'participant',
   events: ['licence.grant'],
   columns: [
-    recordColumn('licence'), choiceColumn('kind'), textColumn('holder'), textColumn('area'), dayColumn('until_date'),
-    dayColumn('revoked')
+    recordColumn('licence', 'key'), choiceColumn('kind'), textColumn('holder'), textColumn('area'),
+    dayColumn('until_date'), dayColumn('revoked')
   ]
-};
+});
 
-const mineRecords: List = {
+const mineRecords = listOf('trade_notes', {
   name: 'mine_records',
-  table: 'trade_notes',
   record: 'trade-note',
   query: {order: '-noted'},
   partyColumn: 'participant',
   events: ['production.note', 'purchase.note', 'controls.require'],
   columns: [
-    recordColumn('trade-note'), choiceColumn('kind'), textColumn('licence'),
+    recordColumn('trade-note', 'key'), choiceColumn('kind'), textColumn('licence'),
     weightColumn('weight_centicarats', 'carats'), weightColumn('drawn_centicarats', 'drawn_carats'), dayColumn('noted')
   ]
-};
+});
 
-const linkedExports: List = {
+const linkedExports = listOf('export_notes', {
   name: 'linked_exports',
-  table: 'export_notes',
   record: 'export-note',
   query: {order: '-noted'},
   columns: [recordColumn('export-note', 'number', 'number'), dayColumn('noted'), dayColumn('released')]
-};
+});
 
-const closedAreas: List = {
+const closedAreas = listOf('closed_areas_closures', {
   name: 'closed_areas',
-  table: 'closed_areas_closures',
   partyColumn: 'key',
   events: ['area.close', 'area.open'],
   columns: [
@@ -180,59 +175,54 @@ const closedAreas: List = {
     dayColumn('from', 'closed'), dayColumn('to', 'reopened'),
     () => ({label: translate('nav_certificates'), cell: ({zone, key}) => stonesLink('zone', String(zone), String(key))})
   ]
-};
+});
 
-const footprints: List = {
+const footprints = listOf('footprints', {
   name: 'footprints',
-  table: 'footprints',
   record: 'footprint',
   events: ['footprint.publish'],
   columns: [
-    recordColumn('footprint'), partyColumn('territory'), textColumn('area'), partyColumn('published_by'),
+    recordColumn('footprint', 'key'), partyColumn('territory'), textColumn('area'), partyColumn('published_by'),
     partyColumn('approved_by')
   ]
-};
+});
 
-const comparisons: List = {
+const comparisons = listOf('comparisons', {
   name: 'comparisons',
-  table: 'comparisons',
   record: 'comparison',
   query: {order: '-compared'},
   columns: [
     recordColumn('comparison', 'number', 'number'), textColumn('footprint'), statusColumn('verdict', 'verdict'),
     partyColumn('expert'), partyColumn('second_expert')
   ]
-};
+});
 
-const incidents: List = {
+const incidents = listOf('incidents', {
   name: 'incidents',
-  table: 'incidents',
   record: 'incident',
   events: ['incident.report'],
   columns: [recordColumn('incident', 'number', 'number'), endColumn('closed', 'open', 'closed')]
-};
+});
 
-const convictions: List = {
+const convictions = listOf('convictions', {
   name: 'convictions',
-  table: 'convictions',
   record: 'conviction',
   query: {order: '-judged_date'},
   events: ['conviction.notice'],
   columns: [
-    recordColumn('conviction'), partyColumn('participant'), textColumn('offence'), dayColumn('judged_date'),
+    recordColumn('conviction', 'key'), partyColumn('participant'), textColumn('offence'), dayColumn('judged_date'),
     dayColumn('quashed')
   ]
-};
+});
 
-const technicalCertificates: List = {
+const technicalCertificates = listOf('technical', {
   name: 'technical',
-  table: 'technical',
   record: 'technical',
   columns: [
-    recordColumn('technical'), column('number', 'number', (number) => certificateLink(number)),
+    recordColumn('technical', 'key'), column('number', 'number', (number) => certificateLink(number)),
     partyColumn('issued_by'), textColumn('cause')
   ]
-};
+});
 
 export const reportTabs: ListTab[] = [
   {id: 'statistics', title: 'tab_statistics', lists: [reportsDue, statistics, statisticsQueries]},

@@ -1,5 +1,5 @@
 // The page Reviews: which participants have been visited, and how the recommendations are progressing.
-import {Query, Row, tablePage, unlessForbidden} from '../api/ledger';
+import {Row, tablePage, unlessForbidden} from '../api/ledger';
 import {bars} from '../charts/chart';
 import {Child, h, replace} from '../ui/dom';
 import {card, pageHead} from '../ui/layout';
@@ -13,8 +13,8 @@ import {publicRecommendations, publicReviews, recommendations, recommendationSta
 import {currentSelection, selectionForm} from './selection';
 
 /// Renders the headline figures. While no round of visits is open, no visit can be outstanding.
-function visitTotals(rows: Row[], round: Row|undefined): HTMLElement {
-  const counted = (isCounted: (row: Row) => unknown) => count(rows.filter(isCounted).length);
+function visitTotals(rows: Row<'visits'>[], round: Row<'review_round'>|undefined): HTMLElement {
+  const counted = (isCounted: (row: Row<'visits'>) => unknown) => count(rows.filter(isCounted).length);
   const isRoundOpen = round !== undefined || rows.some((row) => visitState(row) === 'outstanding');
   return headlineFigures([
     [
@@ -28,7 +28,9 @@ function visitTotals(rows: Row[], round: Row|undefined): HTMLElement {
 }
 
 /// Renders the number of recommendations in each state, or null if there are none.
-async function progressChart({ledger}: Context, {table}: List, conditions: Query): Promise<HTMLElement|null> {
+async function progressChart(
+    {ledger}: Context, table: 'recommendations'|'public_recommendations',
+    conditions: {owner?: string}): Promise<HTMLElement|null> {
   const counts = await unlessForbidden(ledger.query(table, {...conditions, sums: 'state'})) ?? [];
   if (counts.length === 0) return null;
   const barOf = (state: string) => ({
@@ -47,7 +49,8 @@ async function sections(context: Context, readsRecords: boolean, participant: st
   const recommendationList: List = {...readsRecords ? recommendations : publicRecommendations, partyColumn: 'owner'};
   const [[visitCard, reviewCard, recommendationCard], chart] = await Promise.all([
     listCards(context, [visits, reviewList, recommendationList], participant),
-    progressChart(context, recommendationList, participant ? {owner: participant} : {})
+    progressChart(
+        context, readsRecords ? 'recommendations' : 'public_recommendations', participant ? {owner: participant} : {})
   ]);
   const notice = readsRecords ? null : alertBox('progress', translate('reviews_restricted'));
   return [notice, visitCard, reviewCard, chart, recommendationCard];

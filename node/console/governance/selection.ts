@@ -1,5 +1,5 @@
 // The selection of a participant and a year, which the pages Statistics, Indicators and Reviews keep in their URL.
-import {Query} from '../api/ledger';
+import {Selected, withQuery} from '../api/ledger';
 import {choiceInAddress, textInAddress} from '../ui/address';
 import {h} from '../ui/dom';
 import {field} from '../ui/fields';
@@ -11,23 +11,17 @@ import {Context} from './context';
 
 type Option = [value: string, text: string];
 
-function selectionIn(parameters: [string, string][]): Query {
+function selectionIn(parameters: [string, string][]): Selected {
   return Object.fromEntries(parameters.filter(([name, value]) => ['participant', 'year'].includes(name) && value));
 }
 
 /// Returns the participant and year in the URL, as table conditions.
-export function currentSelection(): Query {
+export function currentSelection(): Selected {
   return selectionIn([...new URLSearchParams(location.search)]);
 }
 
-/// Returns the address of the page at `path` with this selection.
-export function withSelection(path: string, selection: Query): string {
-  const conditions = new URLSearchParams(Object.entries(selection).map(([name, value]) => [name, String(value)]));
-  return `${path}${conditions.toString() ? '?' : ''}${conditions}`;
-}
-
 /// Returns the selection in words, such as "India · 2007".
-export function selectionName({nameOf}: Context, {participant, year}: Query): string {
+export function selectionName({nameOf}: Context, {participant, year}: Selected): string {
   return [
     participant ? nameOf(String(participant)) : translate('all_participants'), year ?? translate('all_years')
   ].join(' · ');
@@ -38,7 +32,7 @@ export async function tradeYears({ledger}: Context): Promise<string[]> {
   return (await ledger.query('flows', {sums: 'year', order: '-year'})).map(({year}) => String(year));
 }
 
-function selector(name: string, options: Option[]): HTMLElement {
+function selector(name: keyof Selected, options: Option[]): HTMLElement {
   const chosen = String(currentSelection()[name] ?? '');
   const option = ([value, text]: Option) => h('option', {value, selected: value === chosen}, text);
   return field(labelOf(name), h('select', {id: name, name}, options.map(option)));
@@ -59,7 +53,7 @@ export function selectionForm(
   const change = () => {
     const chosen = [...new FormData(form)].map(([name, value]): [string, string] => [name, String(value)]);
     const list = new URLSearchParams(location.search).get('list');
-    history.pushState(null, '', withSelection(location.pathname, {...list ? {list} : {}, ...selectionIn(chosen)}));
+    history.pushState(null, '', withQuery(location.pathname, {...list ? {list} : {}, ...selectionIn(chosen)}));
     draw().catch(redraw);
   };
   const form: HTMLFormElement =

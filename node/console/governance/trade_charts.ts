@@ -1,6 +1,6 @@
 // The ledger's trade for the selected participant and year: bar charts and a map, with links to the certificates.
 import {isConfidential} from '../api/confidentiality';
-import {Query, Row, tablePage} from '../api/ledger';
+import {Cell, ColumnName, Exact, groupBy, Query, Row, Selected, TableName, tablePage, withQuery} from '../api/ledger';
 import {hasPartialTotals} from '../api/unconnected';
 import {Bar, bars, largestBars} from '../charts/chart';
 import {Flow, flowMap, mapLines} from '../charts/map';
@@ -13,21 +13,23 @@ import {capitalized, count, moment, periodName, translate, translateName} from '
 import {labelOf} from './cells';
 import {Context} from './context';
 import {certificatesBehind, Direction} from './figure_records';
-import {selectionName, withSelection} from './selection';
+import {selectionName} from './selection';
 
 /// Number of the map's largest routes that are also listed below it.
 const routesListedMax = 8;
 
-const caratsOf = (row: Row) => Number(row['centicarats']) / 100;
-const sumOf = (rows: Row[]) => rows.reduce((sum, row) => sum + caratsOf(row), 0);
+const caratsOf = (row: Row<'flows'>) => Number(row['centicarats']) / 100;
+const sumOf = (rows: Row<'flows'>[]) => rows.reduce((sum, row) => sum + caratsOf(row), 0);
 
 /// The charts of one selection.
 export class TradeCharts {
   /// The participants of whose trade in the selected year the ledger has only a part.
-  private readonly partial: Row[string][];
+  private readonly partial: Cell[];
 
   /// `span` is the period of each bar: "year" or "quarter".
-  constructor(private readonly context: Context, private readonly selection: Query, private readonly span: string) {
+  constructor(
+      private readonly context: Context, private readonly selection: Selected,
+      private readonly span: 'year'|'quarter') {
     this.partial = context.participants.filter((row) => hasPartialTotals(row, selection['year'])).map(({code}) => code);
   }
 
@@ -46,7 +48,7 @@ export class TradeCharts {
   }
 
   /// Renders a link to a chart's underlying table, and a button that downloads it.
-  private tableFooter(conditions: Query): HTMLElement {
+  private tableFooter(conditions: Query<'flows'>): HTMLElement {
     return h(
         'footer', {class: 'row noprint'}, link(tablePage('flows', conditions), translate('figures_table')),
         h('span', {class: 'end'}, csvButton(this.context.ledger, 'flows', conditions)));
@@ -61,13 +63,13 @@ export class TradeCharts {
       ledger.query('flows', {...conditions, sums: span, order: span}),
       ledger.query('flows', {...conditions, sums: party})
     ]);
-    const partialMark = (code: Row[string]) => this.partial.includes(code) ? ` (${translate('name_partial')})` : '';
-    const partyLink = (row: Row) => {
+    const partialMark = (code: Cell) => this.partial.includes(code) ? ` (${translate('name_partial')})` : '';
+    const partyLink = (row: Row<'flows'>) => {
       const participant = String(row[party]);
-      const address = withSelection('/figures', {...selection, participant});
+      const address = withQuery('/figures', {...selection, participant});
       return [link(address, nameOf(participant)), party === 'participant' ? partialMark(participant) : ''];
     };
-    const barOf = (row: Row, label: Child, column: string): Bar => ({
+    const barOf = (row: Row<'flows'>, label: Child, column: ColumnName<'flows'>): Bar => ({
       label,
       value: caratsOf(row),
       records: certificatesBehind(flow, {...selection, [column]: String(row[column])})
@@ -93,9 +95,13 @@ export class TradeCharts {
   private async mapCard(whose: string, width: number): Promise<Child> {
     const {context: {ledger, nameOf}, selection} = this;
     // With no participant selected, use only exports. Otherwise each route would appear as an export and as an import.
-    const conditions: Query = selection['participant'] ? selection : {...selection, flow: 'export'};
-    const {rows, more} = await ledger.table(
-        'flows', {...conditions, sums: 'flow,participant,partner', order: '-centicarats', limit: mapLines(width)});
+    const conditions: Query<'flows'> = selection['participant'] ? selection : {...selection, flow: 'export'};
+    const {rows, more} = await ledger.table('flows', {
+      ...conditions,
+      sums: groupBy('flow', 'participant', 'partner'),
+      order: '-centicarats',
+      limit: mapLines(width)
+    });
     const flows = rows.map((row): Flow => {
       const [participant, partner] = [String(row['participant']), String(row['partner'])];
       const [from, to] = row['flow'] === 'export' ? [participant, partner] : [partner, participant];
@@ -122,13 +128,14 @@ export class TradeCharts {
   private otherTables(): HTMLElement {
     const {selection} = this;
     const {year, participant} = selection;
-    const quarters: Query = year ? {'quarter.from': `${year}Q1`, 'quarter.to': `${year}Q4`} : {};
-    const table = (name: string, query: Query) => link(tablePage(name, query), capitalized(translateName(name)));
+    const quarters: Query<'dollars'> = year ? {'quarter.from': `${year}Q1`, 'quarter.to': `${year}Q4`} : {};
+    const table = <T extends TableName, Q extends Query<T>>(name: T, query: Exact<T, Q>) =>
+        link(tablePage<T, Q>(name, query), capitalized(translateName(name)));
     const links = [
       table('summary', selection), table('goods', selection),
       isConfidential(this.context.ledger) ? link(tablePage('totals', selection), translate('table_totals')) :
                                             table('dollars', {...participant ? {participant} : {}, ...quarters}),
-      link(withSelection('/indicators', selection), translate('odd_title'))
+      link(withQuery('/indicators', selection), translate('odd_title'))
     ];
     const element = card(translate('figures_other_tables'), h('div', {class: 'pad row related'}, links));
     element.classList.add('noprint');

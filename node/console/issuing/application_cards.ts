@@ -1,6 +1,6 @@
 // Shows the references, attachments and inspections of an application on the page of its certificate.
 import {approvedApplication} from '../api/attachments';
-import {Ledger, Row} from '../api/ledger';
+import {Cell, Ledger, Row} from '../api/ledger';
 import {isOwnOfficer, isOwnTrader} from '../api/office';
 import {lostRevisionNote} from '../records/applications';
 import {Child, link} from '../ui/dom';
@@ -11,13 +11,13 @@ import {enclosuresCard} from './enclosures_card';
 import {recordedInspections} from './inspection_card';
 
 /// Returns null if the certificate has no application that the user can see. Throws Refusal.
-export async function applicationCards(ledger: Ledger, certificate: Row): Promise<Child> {
+export async function applicationCards(ledger: Ledger, certificate: Row<'certificates'>): Promise<Child> {
   const {number, exporter, weight_centicarats: weight, value_cents: value, parcels = ''} = certificate;
   if (exporter !== ledger.status.participant || !(isOwnOfficer(ledger) || isOwnTrader(ledger))) return null;
   const application = await approvedApplication(ledger, String(number));
   if (!application) return null;
   const {id} = application;
-  const decimal = (hundredths: Row[string]) => hundredths ? decimalText(BigInt(hundredths)) : '';
+  const decimal = (hundredths: Cell) => hundredths ? decimalText(BigInt(hundredths)) : '';
   return [
     lostRevisionNote(application),
     enclosuresCard(application, ledger, link(`/application/${id}`, translate('application_title', {id}))),

@@ -59,8 +59,8 @@ export async function reexportOf({stock}: FormContext, sources: string[]): Promi
 }
 
 /// Returns the latest certificate for each combination of destination, traders and basis.
-function latestOfEachKind(recent: Row[]): Row[] {
-  const kinds = new Map<string, Row>();
+function latestOfEachKind(recent: Row<'parcels'>[]): Row<'parcels'>[] {
+  const kinds = new Map<string, Row<'parcels'>>();
   for (const row of recent) {
     const {importer, basis, origin, exporter_trader: exporter, importer_trader: consignee} = row;
     const kind = JSON.stringify([importer, basis, exporter, consignee, basis === 'production' ? origin : '']);
@@ -71,7 +71,7 @@ function latestOfEachKind(recent: Row[]): Row[] {
 
 /// Renders links that copy the office's latest certificates, or null if it has issued none.
 export function copyLastCard({recent, countries, names}: FormContext): HTMLElement|null {
-  const item = (row: Row) => {
+  const item = (row: Row<'parcels'>) => {
     const destination = countries.get(String(row['importer'])) ?? row['importer'];
     const basis = translate(row['basis'] === 'reexport' ? 'basis_reexport' : 'basis_production');
     return h(

@@ -28,7 +28,8 @@ export function declaredValues(context: FormContext, event: Fields): Fields {
 
 /// Returns the known origins of a trader's stock, or else of the participant's.
 async function originsInStock(context: FormContext, owner: string|undefined): Promise<Suggestion[]> {
-  const query = {...owner ? {owner} : {}, ...context.stock.own, 'lots.from': 1, sums: 'origins', limit: suggestionsMax};
+  const query =
+      {...owner ? {owner} : {}, ...context.stock.own, 'lots.from': 1, sums: 'origins', limit: suggestionsMax} as const;
   const suggestions: Suggestion[] = [];
   for (const row of await context.ledger.query('stock_balances', query)) {
     const {codes, hasUnknown} = originsIn(row);

@@ -16,12 +16,12 @@ export interface FormContext {
   ledger: Ledger;
   party: string;
   isTrader: boolean;
-  participants: Row[];
+  participants: Row<'participants'>[];
   countries: Map<string, string>;  ///< localized names by participant code
   names: CompanyNames;
-  storesNames: boolean;  ///< false at another participant's node, which does not store the consignee's name
-  traders: string[];     ///< the pseudonyms of the participant's own traders
-  recent: Row[];         ///< the office's or the trader's latest exports, newest first
+  storesNames: boolean;      ///< false at another participant's node, which does not store the consignee's name
+  traders: string[];         ///< the pseudonyms of the participant's own traders
+  recent: Row<'parcels'>[];  ///< the office's or the trader's latest exports, newest first
   stock: Stock;
   fields: Set<string>;  ///< the JSON names of the fields that `cert.issue` has under the network's rules version
   schema: Schema;

@@ -2,7 +2,7 @@
 // It grows with history, so the node searches it and adds it up.
 import {batches, forEachConcurrently} from '../api/batches';
 import {CompanyNames} from '../api/company_names';
-import {Conditions, Ledger, Row, tableToDownload} from '../api/ledger';
+import {Cells, Ledger, Query, Row, tableToDownload} from '../api/ledger';
 import {hasStop} from '../concerns/concern';
 import {Assessments} from '../concerns/load';
 import {capitals, isCertificateId} from '../formats/codes';
@@ -32,7 +32,7 @@ export interface Lot {
   isFrozen: boolean;  ///< true if nothing can be drawn
 }
 
-function lotOf(row: Row, countries: Map<string, string>, companies: CompanyNames): Lot {
+function lotOf(row: Partial<Row<'stock'>>, countries: Map<string, string>, companies: CompanyNames): Lot {
   const origins = originsIn(row);
   return {
     source: String(row['source']),
@@ -71,9 +71,9 @@ export interface StockSummary extends StockTotals {
   origins: string[];
 }
 
-function totalsOf(row: Row = {}): StockTotals {
+function totalsOf(row: Partial<Row<'stock_totals'>> = {}): StockTotals {
   const [lots = 0, leftCenticarats = 0, frozenCenticarats = 0] =
-      ['lots', 'left_centicarats', 'frozen_centicarats'].map((column) => Number(row[column] ?? 0));
+      [row['lots'], row['left_centicarats'], row['frozen_centicarats']].map((cell) => Number(cell ?? 0));
   return {lots, leftCenticarats, frozenCenticarats};
 }
 
@@ -98,7 +98,7 @@ export class Stock {
   /// The sources that were loaded. Those that are not in stock have no lot.
   private readonly known = new Map<string, Lot|undefined>();
   private readonly usedUp = new Map<string, Lot>();
-  readonly own: Record<string, string>;  ///< the conditions that select this stock in a table
+  readonly own: {participant?: string, owner?: string};  ///< the conditions that select this stock in a table
 
   constructor(
       private readonly ledger: Ledger, readonly countries: Map<string, string>, readonly companies: CompanyNames) {
@@ -109,7 +109,7 @@ export class Stock {
   /// Returns one page of the matching lots, oldest first. A certificate's whole number finds only that certificate.
   async page(filter: StockFilter, limit: number, offset = 0): Promise<{lots: Lot[], more: boolean}> {
     const source = capitals(filter.text?.trim() ?? '');
-    const load = (conditions: Conditions) => this.ledger.table('stock', {...conditions, limit, offset});
+    const load = (conditions: Query<'stock'>) => this.ledger.table('stock', {...conditions, limit, offset});
     const exact =
         isCertificateId(source) ? await load({...this.conditionsOf({...filter, text: ''}), source}) : undefined;
     const {rows, more} = exact?.rows.length ? exact : await load({...this.conditionsOf(filter), order: 'since'});
@@ -203,8 +203,8 @@ export class Stock {
 
   /// The table `stock` omits a lot of which nothing is left, so this reads its record.
   private async loadUsedUp(source: string): Promise<void> {
-    for (const table of isCertificateId(source) ? ['certificates', 'lots'] : ['lots']) {
-      const [[record], listed] = await Promise.all(
+    for (const table of isCertificateId(source) ? ['certificates', 'lots'] as const: ['lots'] as const) {
+      const [[record], listed]: [Partial<Row<'certificates'>&Row<'lots'>>[], Cells<'value'>[]] = await Promise.all(
           [this.ledger.query(table, {key: source}), this.ledger.query(`${table}_origins`, {key: source})]);
       if (!record) continue;
       const codes = listed.map(({value}) => value);
@@ -217,13 +217,13 @@ export class Stock {
     }
   }
 
-  private remember(rows: Row[]): Lot[] {
+  private remember(rows: Row<'stock'>[]): Lot[] {
     const lots = rows.map((row) => lotOf(row, this.countries, this.companies));
     for (const lot of lots) this.known.set(lot.source, lot);
     return lots;
   }
 
-  private conditionsOf({text = '', owner, origin, origins, omitsFrozen}: StockFilter): Conditions {
+  private conditionsOf({text = '', owner, origin, origins, omitsFrozen}: StockFilter): Query<'stock'> {
     return {
       ...owner ? {owner} : {},
       ...this.own,

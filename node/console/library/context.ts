@@ -1,5 +1,5 @@
 // What the library's pages share: the names of parties and documents, and the table of citations.
-import {Ledger, Row} from '../api/ledger';
+import {Cell, Ledger, Row} from '../api/ledger';
 import {roleOfFile} from '../documents/records';
 import {recordMatch} from '../frame/search';
 import {eventName} from '../records/labels';
@@ -16,7 +16,7 @@ export interface Context {
 
 /// Returns a title for a document, which has none on the ledger. `row` has its `party`, `added` and `review`, and the
 /// `record`, `action` and `field` of an event that cites it.
-export function titleOf({nameOf}: Context, row: Row): string {
+export function titleOf({nameOf}: Context, row: Partial<Row<'library'>>): string {
   const {review, record, party, added} = row;
   if (review) return translate('report_of_review', {id: review});
   if (!record) return translate('document_untitled', {who: nameOf(String(party)), day: day(added)});
@@ -25,7 +25,7 @@ export function titleOf({nameOf}: Context, row: Row): string {
 }
 
 /// Renders when and why a row of the table `library` stopped being public, or null if it still is.
-export function removalNote({removed, removal, cause}: Row): Child {
+export function removalNote({removed, removal, cause}: Partial<Row<'library'>>): Child {
   if (!removed) return null;
   const state = removal === 'withdrawn' ? 'withdrawn' : 'restricted';
   return h(
@@ -35,18 +35,18 @@ export function removalNote({removed, removal, cause}: Row): Child {
 
 /// Returns the citation that says what a document is: the latest one by the party that added it. Any party can cite any
 /// digest, so another party's citation must not name the document.
-export function ownCitation(citations: Row[], party: Row[string]): Row|undefined {
+export function ownCitation(citations: Row<'citations'>[], party: Cell): Row<'citations'>|undefined {
   return citations.filter((row) => row['party'] === party).pop();
 }
 
 /// Renders rows of the table `citations`.
-export function citationTable({nameOf}: Context, citations: Row[]): HTMLElement {
-  const recordCell = (row: Row): Child => {
+export function citationTable({nameOf}: Context, citations: Row<'citations'>[]): HTMLElement {
+  const recordCell = (row: Row<'citations'>): Child => {
     if (!row['record']) return null;
     const {address, kind, name} = recordMatch(String(row['record']));
     return [link(address, kind, ' ', h('bdi', {}, name)), h('small', {}, roleOfFile(row))];
   };
-  return dataTable<Row>(
+  return dataTable<Row<'citations'>>(
       [
         {label: translate('citation_record'), isUnlabelled: true, cell: recordCell},
         {label: translate('record_action'), cell: ({action}) => eventName(String(action))},

@@ -95,13 +95,13 @@ export async function proveDocument({ledger}: Context, id: DocumentId) {
 }
 
 /// Returns the name of the saved file, without its extension.
-function stemOf({party, digest, review}: Fields, citation: Row|undefined): string {
+function stemOf({party, digest, review}: Fields, citation: Row<'citations'>|undefined): string {
   if (review) return `${review}-report`;
   const role = /^([a-z]+)_digest$/.exec(String(citation?.['field']))?.[1];
   return [citation?.['record'] ?? `document-${party}`, role, String(digest).slice(0, 8)].filter(Boolean).join('-');
 }
 
-function citationsCard(context: Context, citations: Row[]): HTMLElement {
+function citationsCard(context: Context, citations: Row<'citations'>[]): HTMLElement {
   return card(
       translate('citations_title'),
       citations.length > 0 ? citationTable(context, citations) : emptyState(translate('citations_none')));

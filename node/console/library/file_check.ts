@@ -1,7 +1,7 @@
 // Checks a file against the ledger: which records cite its digest, and who signed them. The file stays in the browser.
 import {Row} from '../api/ledger';
 import {inspectFile} from '../documents/files';
-import {documentLink, documentRows, mayAddDocuments} from '../documents/records';
+import {documentLink, DocumentRow, documentRows, mayAddDocuments} from '../documents/records';
 import {Child, h, link, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
 import {card, pageHead} from '../ui/layout';
@@ -35,8 +35,8 @@ export async function digestReport(context: Context, digest: string, file?: File
   const add = () => openAddition(ledger, digest, file);
   const actions = mayAdd && !isAdded ? h('button', {type: 'button', click: add}, translate('document_add_file')) : null;
   // The library also has the documents that the reader could read only while they were public.
-  const inLibrary = ({key}: Row) => published.find((row) => row['key'] === key) ?? {};
-  const item = (row: Row) =>
+  const inLibrary = ({key}: DocumentRow) => published.find((row) => row['key'] === key) ?? {} as Row<'library'>;
+  const item = (row: DocumentRow) =>
       h('li', {},
         documentLink(
             inLibrary(row)['removed'] ? inLibrary(row) : row,

@@ -1,8 +1,8 @@
 // The library: the published documents by participant and year, and for a signed-in party its own documents and all
 // that it may read. /library/DIGEST shows what the ledger has on one digest.
-import {Query, Row} from '../api/ledger';
+import {Cell, Row, Selected} from '../api/ledger';
 import {fileButton} from '../documents/file_picker';
-import {documentAddress, documentRows, formatAndSize, mayAddDocuments} from '../documents/records';
+import {documentAddress, DocumentRow, documentRows, formatAndSize, mayAddDocuments} from '../documents/records';
 import {isDigest} from '../frame/search';
 import {choiceInAddress, numberInAddress, refuseOtherParameters, textInAddress} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
@@ -25,9 +25,9 @@ const rowsPerPage = 20;
 
 const parameter = (name: string) => new URLSearchParams(location.search).get(name) ?? '';
 
-function commonColumns(context: Context): Column<Row>[] {
+function commonColumns(context: Context): Column<DocumentRow>[] {
   // The digest tells apart documents with the same title.
-  const name = (row: Row) =>
+  const name = (row: DocumentRow) =>
       [link(documentAddress(row), h('bdi', {}, titleOf(context, row))),
        h('small', {}, formatAndSize(row), ' · ', h('code', {dir: 'ltr'}, String(row['digest']).slice(0, 8))),
        removalNote(row)];
@@ -38,12 +38,12 @@ function commonColumns(context: Context): Column<Row>[] {
   ];
 }
 
-function byName({nameOf}: Context, one: Row[string], other: Row[string]): number {
+function byName({nameOf}: Context, one: Cell, other: Cell): number {
   return nameOf(String(one)).localeCompare(nameOf(String(other)), language);
 }
 
 /// Renders a card for each participant that has documents in `selection`.
-async function participantCards(context: Context, selection: Query): Promise<Child> {
+async function participantCards(context: Context, selection: Selected): Promise<Child> {
   const {ledger} = context;
   const {rows, more} = await ledger.table('library', {...selection, order: '-added', limit: publishedRowsMax});
   const further = more ? Number((await ledger.sums('library', selection))['rows']) - rows.length : 0;
@@ -52,7 +52,7 @@ async function participantCards(context: Context, selection: Query): Promise<Chi
           byName(context, one['participant'], other['participant']) || Number(other['year']) - Number(one['year']));
   const columns = commonColumns(context);
   columns.splice(1, 0, {label: translate('record_year'), cell: ({year}) => year});
-  const cardOf = (code: Row[string]) =>
+  const cardOf = (code: Cell) =>
       card(context.nameOf(String(code)), dataTable(columns, rows.filter(({participant}) => participant === code)));
   return [
     [...new Set(rows.map(({participant}) => participant))].map(cardOf),
@@ -63,7 +63,7 @@ async function participantCards(context: Context, selection: Query): Promise<Chi
 
 async function publishedList(context: Context): Promise<Child> {
   const {ledger, nameOf} = context;
-  const valuesOf = async (name: string) =>
+  const valuesOf = async (name: keyof Selected) =>
       (await ledger.query('library', {sums: name})).map((row) => String(row[name]));
   const [participants, years] = await Promise.all([valuesOf('participant'), valuesOf('year')]);
   if (participants.length === 0) return h('div', {class: 'card'}, emptyState(translate('library_empty')));
@@ -97,10 +97,10 @@ async function partyList(context: Context, list: 'own'|'readable'): Promise<Chil
   const {rows, more} = await ledger.table('documents', {...own, order: '-added', limit: rowsPerPage, offset: skip});
   if (rows.length === 0) return h('div', {class: 'card'}, emptyState(translate('library_none')));
   const titled = await Promise.all(rows.map(async (row) => {
-    const query = {digest: String(row['digest']), party: String(row['party']), order: '-log_index', limit: 1};
+    const query = {digest: String(row['digest']), party: String(row['party']), order: '-log_index', limit: 1} as const;
     return {...ownCitation(await documentRows(ledger, 'citations', query), row['party']), ...row};
   }));
-  const audience: Column<Row> = {
+  const audience: Column<Row<'documents'>> = {
     label: translate('field_audience'),
     cell: (row) => row['withdrawn'] ? tag('attention', translate('document_withdrawn')) :
                                       optionalText(`audience_${row['audience']}`)

@@ -51,7 +51,7 @@ function stateNote({state, reason, number}: Application, isTrader: boolean, cert
 }
 
 /// Names the replacement of a certificate, and the replacement of that one in turn.
-async function replacementNotes(ledger: Ledger, lost: Row|undefined): Promise<Child> {
+async function replacementNotes(ledger: Ledger, lost: Row<'certificates'>|undefined): Promise<Child> {
   if (!lost?.['replaced_by']) return null;
   const number = String(lost['replaced_by']);
   const [replacement] = await ledger.query('certificates', {key: number});
@@ -66,7 +66,7 @@ async function replacementNotes(ledger: Ledger, lost: Row|undefined): Promise<Ch
 /// no row.
 async function amendmentNote(ledger: Ledger, {state, number = '', trader}: Application): Promise<Child> {
   if (state !== 'approved') return null;
-  const [[{revision = 0} = {} as Row], [certificate]] =
+  const [[{revision = 0} = {} as Row<'check'>], [certificate]] =
       await Promise.all([ledger.query('check', {number}), ledger.query('certificates', {key: number})]);
   if (certificate?.['replaced_by']) return alertBox('progress', await replacementNotes(ledger, certificate));
   if (Number(revision) < 2) return null;

@@ -1,4 +1,5 @@
 // The page of one certificate: its progress, weights, details, origin and history, and the actions open to the user.
+import {Side} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
 import {Ledger, Refusal, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
@@ -31,7 +32,7 @@ import {alertBox} from '../ui/status';
 import {carats, translate} from '../words/words';
 
 function heading(ledger: Ledger, {certificate, participants}: Contents, verification: HTMLElement): Child {
-  const name = (side: string) => territoryName(String(certificate[side]), participants);
+  const name = (side: Side) => territoryName(String(certificate[side]), participants);
   const lead = translate(
       'certificate_lead',
       {weight: carats(certificate['weight_centicarats']), exporter: name('exporter'), importer: name('importer')});
@@ -55,7 +56,7 @@ function columns(
 
 /// Opens the form that confirms receipt or holds the goods if the URL asks for it, as it does after a certificate has
 /// been recorded. Goods on hold need a decision first.
-function openNextStep(page: HTMLElement, certificate: Row): void {
+function openNextStep(page: HTMLElement, certificate: Row<'certificates'>): void {
   const step = location.search.slice(1);
   if (step !== 'confirm' && step !== 'hold') return;
   window.history.replaceState(null, '', location.pathname);

@@ -12,11 +12,12 @@ import {translate} from '../words/words';
 /// Returns a sample certificate with every field filled in. It uses the longest participant name, to show whether the
 /// boxes are wide enough.
 async function sampleSheet(
-    ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>, participants: Row[]): Promise<Sheet> {
+    ledger: Ledger, {party, holder}: NonNullable<Ledger['key']>, participants: Row<'participants'>[]): Promise<Sheet> {
   const longest =
       participants.reduce((one, other) => String(other['name']).length > String(one['name']).length ? other : one);
   const today = dayOnly(ledger.status.ledger_time);
-  const goods = (hs: string, carats: number) => ({hs, weight_centicarats: carats * 100, value_cents: carats * 10_000});
+  const goods = (hs: string, carats: number) =>
+      ({key: '', entry: 0, hs, weight_centicarats: carats * 100, value_cents: carats * 10_000});
   const company = {name: translate('form_sample_company'), address: translate('form_sample_address')};
   const certificate = {
     number: `${party}-0000000`,
@@ -34,7 +35,7 @@ async function sampleSheet(
   return {
     ledger,
     revision: 2,
-    certificate,
+    certificate: certificate as Partial<Sheet['certificate']>as Sheet['certificate'],
     kinds: [goods('710210', 1_200), goods('710221', 10_000), goods('710231', 12_500)],
     companies: {exporter: company, importer: company},
     mark: bilingualMark(() => translate('paper_specimen')),

@@ -30,13 +30,13 @@ import {TextKey, translate, translateSchemaText} from '../words/words';
 const wantsReceipt = () => new URLSearchParams(location.search).has('receipt');
 
 /// Returns true if the user's key is an exporting key of the participant that issued the certificate.
-function isIssuer({key}: Ledger, {exporter}: Row): boolean {
+function isIssuer({key}: Ledger, {exporter}: Row<'certificates'>): boolean {
   return key?.exporting === true && key.party === exporter;
 }
 
 /// Returns why the certificate or its receipt cannot be printed, or undefined if it can. A document that another
 /// authority issued on paper must never be printed, because the print would look like a second original.
-function whyUnprintable(certificate: Row, receipt: boolean): TextKey|undefined {
+function whyUnprintable(certificate: Row<'certificates'>, receipt: boolean): TextKey|undefined {
   if (!receipt) return certificate['printed_number'] ? 'paper_recorded' : undefined;
   if (!certificate['received']) return 'paper_no_receipt';
   return certificate['receipt_vouched_by'] === 'exporter_only' ? 'paper_recorded_receipt' : undefined;
@@ -106,7 +106,8 @@ interface Paper {
 }
 
 /// Returns how the names were changed, oldest first. A replacement inherits the names of the lost certificate.
-async function renamings(ledger: Ledger, certificate: Row, companies: CompanyNames): Promise<NameChange[]> {
+async function renamings(
+    ledger: Ledger, certificate: Row<'certificates'>, companies: CompanyNames): Promise<NameChange[]> {
   const own = companies.changes(certificate).filter(({kind}) => kind === 'changed');
   const number = String(certificate['replaces'] ?? '');
   const [lost] = number && companies.areFixed ? await ledger.query('certificates', {number}) : [];
@@ -114,7 +115,8 @@ async function renamings(ledger: Ledger, certificate: Row, companies: CompanyNam
 }
 
 /// Loads what a certificate shows, and its receipt does not.
-async function certificateParts(ledger: Ledger, certificate: Row, companies: CompanyNames): Promise<Partial<Sheet>> {
+async function certificateParts(
+    ledger: Ledger, certificate: Row<'certificates'>, companies: CompanyNames): Promise<Partial<Sheet>> {
   const [key, envelope] = [String(certificate['number']), certificate['revision_envelope_id']];
   const [seals, history] = await Promise.all(
       [ledger.query('certificates_seals', {key}), envelope ? ledger.query('certificates_history', {key}) : []]);
@@ -126,8 +128,9 @@ async function certificateParts(ledger: Ledger, certificate: Row, companies: Com
 }
 
 /// Returns the published contact in a row of /v1/check, and what the issuing office's own node adds to it.
-function authorityOf(checked: Row, status: OriginalStatus|undefined): Sheet['authority'] {
-  const contact = ['phone', 'email', 'website'].map((kind) => checked[`issuer_${kind}`]).filter(Boolean).join(' · ');
+function authorityOf(checked: Row<'check'>, status: OriginalStatus|undefined): Sheet['authority'] {
+  const contact =
+      [checked['issuer_phone'], checked['issuer_email'], checked['issuer_website']].filter(Boolean).join(' · ');
   return {name: String(checked['issuer_name'] ?? ''), address: '', ...status?.authority, contact};
 }
 

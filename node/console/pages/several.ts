@@ -26,7 +26,7 @@ const toQueue = () => backLink('/today', translate('batch_back_to_queue'));
 /// decision of their own, so they are included only if they are selected. Without a selection, `more` is true if older
 /// certificates were left out.
 async function loadParcels(
-    ledger: Ledger, {side, states}: BatchKind, numbers: string[]): Promise<{parcels: Row[], more: boolean}> {
+    ledger: Ledger, {side, states}: BatchKind, numbers: string[]): Promise<{parcels: Row<'parcels'>[], more: boolean}> {
   const wanted = states.filter((state) => state !== 'held' || numbers.length > 0);
   const own = {[side]: ledger.key?.party ?? ''};
   const pages = await Promise.all(
@@ -47,7 +47,7 @@ function finish(notice: Child): void {
 }
 
 /// Arrivals need no input, so their page is the review itself.
-async function showArrivals(batch: Batch, place: HTMLElement, parcels: Row[]): Promise<void> {
+async function showArrivals(batch: Batch, place: HTMLElement, parcels: Row<'parcels'>[]): Promise<void> {
   const entries =
       parcels.map((parcel) => ({parcel, event: {action: batch.kind.event, number: String(parcel['number'])}}));
   const recorded: Exits['recorded'] = (_, notice, isFinished) => {
@@ -60,7 +60,7 @@ async function showArrivals(batch: Batch, place: HTMLElement, parcels: Row[]): P
       batch.ledger, place, batchReview(batch, await checkEntries(batch, entries, {}), {}, {recorded, checkAgain}));
 }
 
-async function showForm(batch: Batch, place: HTMLElement, parcels: Row[]): Promise<void> {
+async function showForm(batch: Batch, place: HTMLElement, parcels: Row<'parcels'>[]): Promise<void> {
   const {ledger, kind} = batch;
   const noun = kind.noun === 'receipts' ? 'receipts' : 'shipments';
   const heading = () =>

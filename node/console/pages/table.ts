@@ -1,6 +1,6 @@
 // The page that shows any ledger table for reading, printing and download: /table/NAME?CONDITIONS.
 // See deploy/manual/reference/tables.md.
-import {Ledger, Row, Table} from '../api/ledger';
+import {AnyTable, Ledger, Row, Table, TableName, tablePage} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {figureColumns} from '../charts/anomalies';
 import {officerField, officerName, signsFor} from '../printing/officer';
@@ -17,7 +17,7 @@ import {capitalized, optionalText, translate, translateName} from '../words/word
 
 /// Returns the columns that add nothing to the others. The values of `figureColumns` appear in an anomaly's `detail`.
 /// The table of certificates is wide, so it names vouchers only if some are one-sided.
-function redundantColumns(name: string, {rows}: Table): string[] {
+function redundantColumns(name: string, {rows}: Table<Row<AnyTable>>): string[] {
   const vouchers =
       ['vouched_by', 'receipt_vouched_by'].filter((column) => !rows.some((row) => isOneSided(row[column])));
   return [
@@ -26,7 +26,7 @@ function redundantColumns(name: string, {rows}: Table): string[] {
   ];
 }
 
-const isPartial = (row: Row) => ['coverage', 'export_coverage', 'import_coverage', 'note'].some(
+const isPartial = (row: Row<AnyTable>) => ['coverage', 'export_coverage', 'import_coverage', 'note'].some(
     (column) => row[column] === 'partial');
 
 function titleOf(name: string): string {
@@ -39,14 +39,16 @@ function whyEmpty(name: string, isFiltered: boolean): HTMLElement {
                       emptyState(translate('table_empty'));
 }
 
-export async function showTable(ledger: Ledger, page: HTMLElement, name: string): Promise<void> {
+export async function showTable(ledger: Ledger, page: HTMLElement, path: string): Promise<void> {
+  const name = path as TableName;
   const query = pagedQuery();
   const {conditions, order, limit, offset} = query;
   if (['parcels', 'search'].includes(name) && !('sums' in conditions)) return showCertificateList(ledger, page);
-  const [table, countries] =
-      await Promise.all([ledger.table(name, {...conditions, ...order, limit, offset}), localizedNames(ledger)]);
+  const [table, countries] = await Promise.all(
+      [ledger.table(name as AnyTable, {...conditions, ...order, limit, offset}), localizedNames(ledger)]);
   const rows = withoutPlaceholders(name, table.rows);
-  const total = table.more || offset > 0 ? Number((await ledger.sums(name, conditions))['rows']) : rows.length;
+  const total =
+      table.more || offset > 0 ? Number((await ledger.sums(name as AnyTable, conditions))['rows']) : rows.length;
   const style = {table: name, missing: missingIn(ledger, name, table), countries};
   // A column that the query filters by equality is the same in all rows.
   const hidden = [...redundantColumns(name, table), ...Object.keys(conditions)];
@@ -57,7 +59,7 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
   const actions = [
     h('button', {type: 'button', click: () => print()}, translate('print')),
     name === 'certificates' && !('sums' in conditions) ? workbookButton(ledger, name, {...conditions, ...order}) : null,
-    csvButton(ledger, name, {...conditions, ...order})
+    csvButton(ledger, name as AnyTable, {...conditions, ...order})
   ];
   const footer = total > rows.length ? pagingFooter(query, rows.length, total) : null;
   const content = rows.length > 0 && isBook ?
@@ -70,7 +72,8 @@ export async function showTable(ledger: Ledger, page: HTMLElement, name: string)
       rows.some(isPartial) ? alertBox('attention', translate('partial_rows')) : null,
       name === 'proven_totals' ?
           alertBox(
-              'attention', [translate('total_records_note'), ' ', link('/table/totals', translate('table_totals'))]) :
+              'attention',
+              [translate('total_records_note'), ' ', link(tablePage('totals'), translate('table_totals'))]) :
           null,
       name === 'dollars' && style.missing && rows.length > 0 ? alertBox('attention', translate('total_late_note')) :
                                                                null,

@@ -25,7 +25,7 @@ import {openInvitation, roleOf} from './officer_invitation';
 interface View {
   ledger: Ledger;
   staff: People;
-  signatures: Row[]|undefined;  ///< the last one of each key; undefined if they could not be loaded
+  signatures: Row<'last_signatures'>[]|undefined;  ///< the last one of each key; undefined if they could not be loaded
   button: ActionButton;
 }
 

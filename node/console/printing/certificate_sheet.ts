@@ -1,7 +1,7 @@
 // The standard certificate on plain paper. Only an original has the QR code, the places to sign and stamp, and the
 // import confirmation.
 import {Side} from '../api/company_names';
-import {Row} from '../api/ledger';
+import {Cell, Row} from '../api/ledger';
 import {hsCode, printedDetails} from '../checking/printed_details';
 import {amountOf} from '../proof/decode';
 import {Fields} from '../proof/wire';
@@ -16,8 +16,9 @@ import {companyOnPaper, concernsOnPaper, oneLine, qrCodeImage, Sheet, specimenTe
 
 /// Returns the sheet's rows as the fields of a certificate's record.
 function recordOf({certificate, kinds}: Sheet): Fields {
-  const decimal = (hundredths: Row[string]) => hundredths === undefined ? null : amountOf(BigInt(hundredths));
-  const amounts = (row: Row) => ({carats: decimal(row['weight_centicarats']), usd: decimal(row['value_cents'])});
+  const decimal = (hundredths: Cell) => hundredths === undefined ? null : amountOf(BigInt(hundredths));
+  const amounts = (row: Row<'certificates'|'certificates_hs'>) =>
+      ({carats: decimal(row['weight_centicarats']), usd: decimal(row['value_cents'])});
   const {codes, hasUnknown} = originsIn(certificate);
   return {
     ...certificate as Fields,
@@ -116,7 +117,7 @@ function goods({kinds, confidential}: Sheet, details: Details): HTMLElement {
       [h('td', {class: 'amount'}, guard, details.value(`carats${suffix}`), ' ct'),
        h('td', {class: 'amount'}, confidential ? null : `${guard}US$ `,
          details.value(`usd${suffix}`, 'paper_confidential'))];
-  const line = ({hs}: Row) =>
+  const line = ({hs}: Row<'certificates_hs'>) =>
       h('tr', {}, h('th', {scope: 'row'}, hsCode(hs)), h('td', {}, phrase(`paper_goods_${hs}` as TextKey)),
         amounts(`_${hs}`));
   const head = columns.map(([number, label]) => h('th', {scope: 'col'}, caption(number, phrase(label))));

@@ -1,8 +1,9 @@
 // Loads the dollars and the QR code of a printed certificate or receipt, which depend on whether values are
 // confidential.
 import {isLocalConsole} from '../account/local_console';
+import {Side} from '../api/company_names';
 import {isConfidential} from '../api/confidentiality';
-import {Ledger, Row} from '../api/ledger';
+import {Cell, Ledger, Row} from '../api/ledger';
 import {CertificateRows, fetchSeeds, revealRecord, seedFor, Seeds, withDollarsOf} from '../checking/openings';
 import {ownEnvelope, toBase64Url} from '../checking/qr_payload';
 import {territoryName} from '../records/origins';
@@ -64,14 +65,14 @@ async function plaintextContents(rows: Rows, action: DocumentEvent): Promise<Con
 
 /// Returns true unless the code's URL could lead to a third government's node. That node would serve the page which
 /// reads the seed. This can happen if the local console opens values with its own keys while it uses another node.
-function isAddressOfParty({status, key}: Ledger, {exporter, importer}: Row): boolean {
+function isAddressOfParty({status, key}: Ledger, {exporter, importer}: Row<'certificates'>): boolean {
   return !isLocalConsole() || [exporter, importer, key?.party].includes(status.participant);
 }
 
 /// Returns the code's fragment, and a notice about what it reveals. The code has a seed only if the signed value equals
 /// `printedCents`, so that it never reveals another total, such as the one before a correction.
 async function confidentialCode(
-    rows: Rows, action: DocumentEvent, seeds: Seeds, printedCents: Row[string]): Promise<[string, TextKey?]> {
+    rows: Rows, action: DocumentEvent, seeds: Seeds, printedCents: Cell): Promise<[string, TextKey?]> {
   const {ledger, certificate} = rows;
   const withoutEnvelope = action === 'cert.issue' ? 'paper_code_number_only' : 'paper_code_no_value';
   const number = String(certificate['number']);
@@ -98,7 +99,7 @@ async function confidentialContents(rows: Rows, action: DocumentEvent): Promise<
   const {certificate, kinds} = withDollarsOf(record, rows);
   const printedCents = certificate[action === 'cert.issue' ? 'value_cents' : 'received_value_cents'];
   const [qrFragment, notice] = await confidentialCode(rows, action, seeds, printedCents);
-  const nameOf = (side: string) => territoryName(String(certificate[side]), names);
+  const nameOf = (side: Side) => territoryName(String(certificate[side]), names);
   const former = (record['former_importers'] ?? []) as string[];
   const knownTo = () => withFormerImporters(
       confidentialText(record['declared_value'], nameOf('exporter'), nameOf('importer')),

@@ -7,7 +7,8 @@ import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
 /// Returns the nameButton() of each side, inside a warning if the company's name is missing.
-export function foreignPartyControl(ledger: Ledger, certificate: Row, companies: CompanyNames): HTMLElement|null {
+export function foreignPartyControl(
+    ledger: Ledger, certificate: Row<'certificates'>, companies: CompanyNames): HTMLElement|null {
   const controls = sides.flatMap((side) => {
     const button = nameButton(ledger, certificate, companies, side);
     if (!button) return [];

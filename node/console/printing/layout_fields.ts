@@ -28,7 +28,7 @@ function field(
 /// Returns the fields of the form's line for one HS code. They stay empty if the shipment has no such goods.
 function goods(hs: string, top: number): FormField[] {
   const code = `${hs.slice(0, 4)}.${hs.slice(4)}`;
-  const ofKind = (show: (row: Sheet['certificate']) => Child) => ({kinds}: Sheet) =>
+  const ofKind = (show: (row: Sheet['kinds'][number]) => Child) => ({kinds}: Sheet) =>
       kinds.filter((row) => String(row['hs']) === hs).map(show);
   return [
     field(`hs_${hs}`, () => `HS ${code}`, [20, top, 30], ofKind(() => unbroken(code))),

@@ -1,6 +1,6 @@
 // The name of the officer who signs printed documents by hand. If the node has no name for the key, the officer
 // types one, and the browser stores it.
-import {Ledger, Row} from '../api/ledger';
+import {Cell, Ledger} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {ownName} from '../api/person_names';
 import {h} from '../ui/dom';
@@ -18,7 +18,7 @@ export async function officerName(ledger: Ledger): Promise<string> {
 
 /// Returns true if the signed-in key is a root or office key of `party`. An officer's name is printed only on that
 /// party's documents.
-export function signsFor({key}: Ledger, party: Row[string]): boolean {
+export function signsFor({key}: Ledger, party: Cell): boolean {
   return key !== undefined && key.party === party && ['root', 'body'].includes(key.kind);
 }
 

@@ -2,7 +2,7 @@
 // print dialog closes, so that the browser's own print command yields none.
 import {SavedInput} from '../account/saved_input';
 import {forEachConcurrently} from '../api/batches';
-import {Ledger, Row} from '../api/ledger';
+import {Cell, Ledger, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {finishPrint, PrintStatus, printStatus, recordPrint} from '../api/prints';
 import {Child, h} from '../ui/dom';
@@ -22,7 +22,7 @@ export interface OriginalStatus extends Partial<PrintStatus> {
 /// Returns whether the user can print the original, or undefined if this node cannot tell. `verdict` is that of the
 /// certificate's check. The browser decides only for a participant whose prints no node can log.
 export async function originalStatus(
-    ledger: Ledger, certificate: Row, verdict: Row[string]): Promise<OriginalStatus|undefined> {
+    ledger: Ledger, certificate: Row<'certificates'>, verdict: Cell): Promise<OriginalStatus|undefined> {
   const {key} = ledger;
   if (!key || key.party !== certificate['exporter']) return undefined;
   const status = await optional(printStatus(ledger, String(certificate['number'])), undefined);

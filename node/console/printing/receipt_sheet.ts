@@ -1,6 +1,6 @@
 // The import receipt on plain paper, in the user's language and in English.
 import {Side} from '../api/company_names';
-import {Row} from '../api/ledger';
+import {Cell, Row} from '../api/ledger';
 import {Child, h} from '../ui/dom';
 import {TextKey} from '../words/words';
 
@@ -46,8 +46,8 @@ function footOf({ledger, officer}: Sheet): Child {
 
 interface GoodsLine {
   label: Child;
-  centicarats: Row[string];
-  cents: Row[string];
+  centicarats: Cell;
+  cents: Cell;
   isMain?: boolean;
 }
 
@@ -63,7 +63,7 @@ function goodsTable({confidential}: Sheet, lines: GoodsLine[]): Child {
   ];
 }
 
-const declared = (label: Child, row: Row): GoodsLine =>
+const declared = (label: Child, row: Row<'certificates'|'certificates_hs'>): GoodsLine =>
     ({label, centicarats: row['weight_centicarats'], cents: row['value_cents']});
 
 /// Renders the import confirmation, which the importing authority returns and which banks accept as a receipt. It lists

@@ -1,6 +1,6 @@
 // Building blocks of printed certificates: bilingual texts, numbers and dates, and the QR code.
 import {Side} from '../api/company_names';
-import {Ledger, Row} from '../api/ledger';
+import {Cell, Ledger, Row} from '../api/ledger';
 import {ForeignParty} from '../api/office';
 import {Letterhead} from '../api/prints';
 import {Change, changedValues, changeLabel, Changes} from '../checking/changes';
@@ -14,9 +14,9 @@ import {encodeQr, qrBytesMax} from './qr_encoder';
 
 export interface Sheet {
   ledger: Ledger;
-  certificate: Row;
+  certificate: Row<'certificates'>;
   assessment?: Assessment;                                   ///< absent from a sample
-  kinds: Row[];                                              ///< one row per kind of goods
+  kinds: Row<'certificates_hs'>[];                           ///< one row per kind of goods
   mark: string;                                              ///< why it is invalid, as a watermark; may be empty
   qrFragment: string;                                        ///< the fragment (after "#") of the URL in the QR code
   qrPath?: string;                                           ///< the path of that URL, unless it is the public page's
@@ -26,13 +26,13 @@ export interface Sheet {
   confidential?: (() => string)|undefined;  ///< states who knows the value; set only if the user cannot open it
   revision: number;                         ///< 0 if the certificate or the network's rules have none
   changes?: Changes;                        ///< since revision 1; absent from a sample
-  who: (code: Row[string]) => Child;
+  who: (code: Cell) => Child;
   authority: Letterhead&{contact: string};  ///< `contact` is empty unless the authority has published one
   print?: number|'unlogged';                ///< the node's count of this original; absent from a copy
   seals?: string[];
-  lastDelivery?: Row[string];            ///< the date of the receipt's latest supplement
-  amendment?: Row|undefined;             ///< the line of the history that made this revision
-  renamed?: {side: Side, at: string}[];  ///< the changes of the companies' names
+  lastDelivery?: Cell;                                ///< the date of the receipt's latest supplement
+  amendment?: Row<'certificates_history'>|undefined;  ///< the line of the history that made this revision
+  renamed?: {side: Side, at: string}[];               ///< the changes of the companies' names
 }
 
 export const isAmended = ({revision}: Pick<Sheet, 'revision'>) => revision > 1;
@@ -83,19 +83,19 @@ export function concernsOnPaper({assessment}: Sheet, render: typeof bilingual): 
 export const unbroken = (text: string) => h('span', {class: 'figure', dir: 'ltr'}, text);
 
 // Unlike texts, numbers and dates are not bilingual: numbers are printed in English format, and dates in ISO format.
-export const wholeNumber = (value: Row[string]) => unbroken(inEnglish(() => count(value)));
+export const wholeNumber = (value: Cell) => unbroken(inEnglish(() => count(value)));
 /// Renders hundredths exactly. Floating point would round the largest amounts that the ledger allows.
-export function figure(hundredths: Row[string], prefix = ''): HTMLElement {
+export function figure(hundredths: Cell, prefix = ''): HTMLElement {
   const all = BigInt(hundredths ?? 0);
   return unbroken(`${prefix}${(all / 100n).toLocaleString('en')}.${String(all % 100n).padStart(2, '0')}`);
 }
 /// Renders an amount in cents after `prefix`, or the text `hidden` if it is confidential.
-export const dollars = (cents: Row[string], prefix = '', hidden = translateBilingual('paper_confidential')): Child =>
+export const dollars = (cents: Cell, prefix = '', hidden = translateBilingual('paper_confidential')): Child =>
     cents === undefined ? hidden : figure(cents, prefix);
-export const dayOnly = (time: Row[string]) => String(time ?? '').slice(0, 10);
+export const dayOnly = (time: Cell) => String(time ?? '').slice(0, 10);
 
 /// Returns the participants' names, and a function that renders a participant's bilingual name from its code.
-export function namesOnPaper(participants: Row[]): Pick<Sheet, 'names'|'who'> {
+export function namesOnPaper(participants: Row<'participants'>[]): Pick<Sheet, 'names'|'who'> {
   const names = new Map(participants.map((row) => [String(row['code']), String(row['name'])]));
   return {names, who: (code) => bilingual(() => territoryName(String(code), names))};
 }

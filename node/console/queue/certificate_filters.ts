@@ -44,7 +44,7 @@ export function certificateFilters(
   const apply = (control: string) => {
     const chosen = [...new FormData(form)].filter(([, value]) => String(value).trim() !== '');
     lastUsed = control;
-    navigate(certificatesPage(Object.fromEntries([...chosen, ...others]) as Query));
+    navigate(certificatesPage(Object.fromEntries([...chosen, ...others]) as Query<'parcels'>));
   };
   const choice = (label: TextKey, name: string, choices: Map<string, string>) =>
       choiceFilter(label, name, sortedByName(choices), conditions[name]);

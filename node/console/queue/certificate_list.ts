@@ -24,7 +24,7 @@ import {describeQuery, PagedQuery, pagedQuery, pagingFooter} from './paging';
 const sides = ['exporter', 'importer'] as const;
 
 /// Loads the names of the companies. A node knows them only on its own participant's certificates.
-function companiesOn(ledger: Ledger, rows: Row[]): Promise<CompanyNames> {
+function companiesOn(ledger: Ledger, rows: Row<'parcels'>[]): Promise<CompanyNames> {
   return loadCompanyNames(ledger, rows.filter((row) => sides.some((side) => row[side] === ledger.status.participant)));
 }
 
@@ -41,7 +41,7 @@ async function saveList(ledger: Ledger, list: Selection): Promise<void> {
 }
 
 /// Below the number, names a one-sided voucher, and the seals if the search text `text` is part of them.
-function numberCell(row: Row, text: string): Child {
+function numberCell(row: Row<'parcels'>, text: string): Child {
   const voucher = [row['vouched_by'], row['receipt_vouched_by']].find(isOneSided);
   const seals = String(row['seals'] ?? '');
   const isFound = searchKey(text) !== '' && searchKey(seals).includes(searchKey(text));
@@ -52,10 +52,11 @@ function numberCell(row: Row, text: string): Child {
 }
 
 function columnsOf(
-    ledger: Ledger, rows: Row[], countries: Map<string, string>, companies: CompanyNames, text = ''): Column<Row>[] {
-  const party = (side: typeof sides[number]) => (row: Row) =>
+    ledger: Ledger, rows: Row<'parcels'>[], countries: Map<string, string>, companies: CompanyNames,
+    text = ''): Column<Row<'parcels'>>[] {
+  const party = (side: typeof sides[number]) => (row: Row<'parcels'>) =>
       [countries.get(String(row[side])) ?? row[side], h('small', {}, h('bdi', {}, companies.of(row, side)))];
-  const value = ({value_cents: cents}: Row) =>
+  const value = ({value_cents: cents}: Row<'parcels'>) =>
       cents === undefined ? h('span', {class: 'soft'}, translate('confidential_short')) : amount(cents);
   const hasValues = isConfidential(ledger) || rows.some((row) => row['value_cents'] !== undefined);
   return [
@@ -70,12 +71,13 @@ function columnsOf(
   ];
 }
 
-function originsColumn(countries: Map<string, string>): Column<Row> {
-  const cell = (row: Row) => capitalized(originsText(originsIn(row), (code) => territoryName(code, countries)));
+function originsColumn(countries: Map<string, string>): Column<Row<'parcels'>> {
+  const cell = (row: Row<'parcels'>) =>
+      capitalized(originsText(originsIn(row), (code) => territoryName(code, countries)));
   return {label: translate('shares_origin'), cell};
 }
 
-function totalsLine(ledger: Ledger, {totals, meaning, query}: Selection, rows: Row[]): HTMLElement {
+function totalsLine(ledger: Ledger, {totals, meaning, query}: Selection, rows: Row<'parcels'>[]): HTMLElement {
   const cents = totals['value_cents'];
   const value = cents !== undefined ? dollars(cents) : isConfidential(ledger) ? translate('confidential_sum') : '';
   const amounts = [meaning, carats(totals['weight_centicarats']), value].filter(Boolean);
@@ -110,11 +112,12 @@ export async function showCertificateList(ledger: Ledger, page: HTMLElement): Pr
   const table = await ledger.table('parcels', {...list.query, limit, offset});
   const {rows} = table;
   const total = Number(list.totals['rows']);
-  const idOf = (row: Row) => String(row['number']);
+  const idOf = (row: Row<'parcels'>) => String(row['number']);
   const [companies, assessments] = await Promise.all([companiesOn(ledger, rows), loadConcerns(ledger, rows.map(idOf))]);
   const columns = [
     ...columnsOf(ledger, rows, countries, companies, conditions['text']),
-    ...conditions['mined_in'] ? [originsColumn(countries)] : [], concernsColumn((row: Row) => assessments(idOf(row)))
+    ...conditions['mined_in'] ? [originsColumn(countries)] : [],
+    concernsColumn((row: Row<'parcels'>) => assessments(idOf(row)))
   ];
   const actions = rows.length === 0 ? null : [
     h('button', {type: 'button', class: 'desktop', click: () => print()}, translate('print')),

@@ -1,6 +1,6 @@
 // Turns the URL of the certificate list into a query of the view `parcels`. The node searches numbers, seals and
 // companies. This module resolves the names of countries and states in the user's language.
-import {Ledger, Query, Row} from '../api/ledger';
+import {Ledger, Query, Sum} from '../api/ledger';
 import {searchKey} from '../frame/search';
 import {monthInAddress} from '../ui/month_field';
 
@@ -13,13 +13,13 @@ const partLettersMin = 4;
 export type NamedCodes = Record<'party'|'state', Map<string, string>>;
 
 export interface Selection {
-  query: Query;
-  totals: Row;       ///< `rows`, `weight_centicarats` and, unless some value is unknown, `value_cents`
-  meaning?: string;  ///< the country or state that the search text was taken for
+  query: Query<'parcels'>;
+  totals: Sum<'parcels'>;  ///< `rows`, `weight_centicarats` and, unless some value is unknown, `value_cents`
+  meaning?: string;        ///< the country or state that the search text was taken for
 }
 
 /// Returns the conditions for the first and last day of a month such as "2026-12", or none without a month.
-function issuedIn(month: string|undefined): Query {
+function issuedIn(month: string|undefined): Query<'parcels'> {
   if (!month) return {};
   const last = new Date(`${month}-01T00:00:00Z`);
   last.setUTCMonth(last.getUTCMonth() + 1, 0);
@@ -28,7 +28,7 @@ function issuedIn(month: string|undefined): Query {
 
 /// Returns the first and last date of issue of all certificates, or empty texts if there are none. Throws Refusal.
 export async function issueDates(ledger: Ledger): Promise<[first: string, last: string]> {
-  const dateAt = async (direction: string) => {
+  const dateAt = async (direction: ''|'-') => {
     const [row] = await ledger.query('parcels', {order: `${direction}issue_date`, limit: 1});
     return String(row?.['issue_date'] ?? '');
   };
@@ -39,11 +39,12 @@ export async function issueDates(ledger: Ledger): Promise<[first: string, last: 
 /// `text` and `month`. A whole name of a country or state takes precedence over the node's search, and the beginning of
 /// a word in such a name counts only if that search finds nothing. Throws Refusal or UnreadableAddress.
 export async function selectCertificates(
-    ledger: Ledger, conditions: Record<string, string>, order: Query, names: NamedCodes): Promise<Selection> {
+    ledger: Ledger, conditions: Record<string, string>, order: Query<'parcels'>,
+    names: NamedCodes): Promise<Selection> {
   const {text: typed = '', month: _, ...others} = conditions;
   const [text, key] = [typed.trim(), searchKey(typed)];
   const filters = {...others, ...issuedIn(monthInAddress('month'))};
-  const select = async(more: Query): Promise<Selection> => ({
+  const select = async(more: Query<'parcels'>): Promise<Selection> => ({
     query: {...filters, ...more, order: '-issued', ...order},
     totals: await ledger.sums('parcels', {...filters, ...more})
   });

@@ -1,7 +1,7 @@
 // Loads the duties of the signed-in key from the ledger. Some stay open for years, such as those about shipments whose
 // import nobody confirms. The node therefore counts a long queue, and returns only a page of one list.
 import {forEachConcurrently} from '../api/batches';
-import {Ledger, Query, Refusal, responseRowsMax, Row, tableToDownload} from '../api/ledger';
+import {Ledger, Query, Refusal, responseRowsMax, Row, Sum, tableToDownload} from '../api/ledger';
 
 export const listNames =
     ['arrivals', 'to_ship', 'applications', 'discrepancies', 'overdue', 'enrolments', 'drafts', 'other'] as const;
@@ -28,32 +28,35 @@ const overdue = {
   'days_late.from': 1
 };
 
+/// A row of `work_queue`, or of `today` if the reader may not see certificates.
+export type Duty = Row<'today'>&Partial<Row<'work_queue'>>;
+
 export interface LongQueue {
   view: 'work_queue'|'today';
-  own: Query;            ///< the conditions that select the queue
-  counts: Row[];         ///< the number of `rows` for each `duty_id`
-  overdueCounts: Row[];  ///< the same for the overdue duties
+  own: Query<'today'>;            ///< the conditions that select the queue
+  counts: Sum<'today'>[];         ///< the number of `rows` for each `duty_id`
+  overdueCounts: Sum<'today'>[];  ///< the same for the overdue duties
 }
 
 export interface Duties {
   /// Rows of the view `work_queue`: duties, with the columns of the certificates that they are about. A long queue has
   /// only those of `mergedKinds` here.
-  rows: Row[];
+  rows: Duty[];
   office: string|undefined;  ///< the office whose duties these are; undefined for those of the whole participant
   long?: LongQueue;
 }
 
-export function isInList(list: ListName, {duty_id: id, days_late: daysLate = 0}: Row): boolean {
+export function isInList(list: ListName, {duty_id: id, days_late: daysLate = 0}: Duty): boolean {
   return list === 'overdue' ? Number(daysLate) > 0 : (listOfDuty[String(id)] ?? 'other') === list;
 }
 
 async function loadQueue(ledger: Ledger, view: LongQueue['view'], office?: string): Promise<Duties> {
   const own = {participant: ledger.key?.party ?? '', ...office ? {office} : {}};
-  const allRows = async (conditions: Query) =>
+  const allRows = async (conditions: Query<'today'>) =>
       (await ledger.firstRows(view, {...own, ...conditions, order: 'due'}, Infinity)).rows;
   const {rows, more} = await ledger.table(view, {...own, order: 'due', limit: pageDuties});
   if (!more) return {rows, office};
-  const count = (conditions: Query) => ledger.query('today', {...own, ...conditions, sums: 'duty_id'});
+  const count = (conditions: Query<'today'>) => ledger.query('today', {...own, ...conditions, sums: 'duty_id'});
   const [counts, overdueCounts] = await Promise.all([count({}), count(overdue)]);
   const merged = mergedKinds.filter((kind) => counts.some(({duty_id: id}) => id === kind));
   const mergedRows = await Promise.all(merged.map((id) => allRows({duty_id: id})));
@@ -78,7 +81,7 @@ export async function hasDutyAbout(ledger: Ledger, {rows, long}: Duties, number:
 }
 
 /// Returns the counts of the list's kinds of duties that `Duties.rows` lacks.
-function countsOf({counts, overdueCounts}: LongQueue, list: ListName): Row[] {
+function countsOf({counts, overdueCounts}: LongQueue, list: ListName): Sum<'today'>[] {
   const all = list === 'overdue' ? overdueCounts : counts.filter((row) => isInList(list, row));
   return all.filter(({duty_id: id}) => !mergedKinds.includes(String(id)));
 }
@@ -95,9 +98,10 @@ export function pageCount(long: LongQueue, list: ListName): number {
 
 /// Runs `load` with the conditions of each kind in the list that has more than `skipped` duties, and joins the rows.
 async function loadKinds(
-    long: LongQueue, list: ListName, skipped: number, load: (conditions: Query) => Promise<Row[]>): Promise<Row[]> {
+    long: LongQueue, list: ListName, skipped: number,
+    load: (conditions: Query<'today'>) => Promise<Duty[]>): Promise<Duty[]> {
   const kinds = countsOf(long, list).filter(({rows}) => Number(rows) > skipped).map(({duty_id: id}) => String(id));
-  const loaded = new Map<string, Row[]>();
+  const loaded = new Map<string, Duty[]>();
   await forEachConcurrently(kinds, async (id) => {
     loaded.set(id, await load({...long.own, ...list === 'overdue' ? overdue : {}, duty_id: id, order: '-due'}));
   });
@@ -106,28 +110,28 @@ async function loadKinds(
 
 /// Loads a page of those duties. Page 0 has the latest deadlines, so that a backlog cannot hide today's work. Each kind
 /// has its own share of a page for the same reason.
-export function loadPage(ledger: Ledger, long: LongQueue, list: ListName, page: number): Promise<Row[]> {
+export function loadPage(ledger: Ledger, long: LongQueue, list: ListName, page: number): Promise<Duty[]> {
   const offset = page * pageDuties;
-  const load = (conditions: Query) => ledger.query(long.view, {...conditions, limit: pageDuties, offset});
+  const load = (conditions: Query<'today'>) => ledger.query(long.view, {...conditions, limit: pageDuties, offset});
   return loadKinds(long, list, offset, load);
 }
 
 /// Loads all of those duties. Call it only for a file that the user has asked for.
-export function dutiesToDownload(ledger: Ledger, long: LongQueue, list: ListName): Promise<Row[]> {
+export function dutiesToDownload(ledger: Ledger, long: LongQueue, list: ListName): Promise<Duty[]> {
   return loadKinds(long, list, 0, async (conditions) => (await tableToDownload(ledger, long.view, conditions)).rows);
 }
 
 /// Loads those duties that may match a filter, for a user who sees `page`. `texts` are conditions `text` of the view
 /// `work_queue`. `isPartial` is true if more duties match than were loaded.
 export async function searchDuties(ledger: Ledger, long: LongQueue, list: ListName, page: number, texts: string[]):
-    Promise<{rows: Row[], isPartial: boolean}> {
+    Promise<{rows: Duty[], isPartial: boolean}> {
   let isPartial = false;
   // Only duties about certificates fill several pages. The node cannot search the localised subjects of the others.
   const isSearchable = (kind: unknown) => long.view === 'work_queue' &&
       countsOf(long, list).some(({duty_id: id, rows}) => id === kind && Number(rows) > pageDuties);
   const rows = await loadKinds(long, list, page === 0 ? pageDuties : 0, async (conditions) => {
     const text = isSearchable(conditions['duty_id']) ? texts : [];
-    const found = await ledger.table(long.view, {...conditions, text, limit: responseRowsMax});
+    const found = await ledger.table(long.view as 'work_queue', {...conditions, text, limit: responseRowsMax});
     if (found.more) isPartial = true;
     return found.rows;
   });

@@ -1,12 +1,12 @@
 // The part of a long queue that the work queue shows: one page of one list, and what the filter finds on other pages.
-import {Ledger, Row} from '../api/ledger';
+import {Ledger} from '../api/ledger';
 import {countInAddress} from '../ui/address';
 import {Child, h} from '../ui/dom';
 import {navigate} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {count, TextKey, translate} from '../words/words';
 
-import {ListName, loadPage, LongQueue, pageCount, searchDuties} from './duties';
+import {Duty, ListName, loadPage, LongQueue, pageCount, searchDuties} from './duties';
 import {FilterNames, textConditions} from './text_filter';
 
 /// A finished search of a list's other pages.
@@ -23,7 +23,7 @@ function turnTo(list: ListName, page: number): void {
   navigate(address.href);
 }
 
-const idOf = ({duty_id: id, about}: Row) => `${id} ${about}`;
+const idOf = ({duty_id: id, about}: Duty) => `${id} ${about}`;
 
 /// The page and the filter are in the URL.
 export class ListPager {
@@ -31,14 +31,14 @@ export class ListPager {
   search: Search|undefined;
   private long: LongQueue|undefined;
   private page = 0;
-  private pageRows: Row[] = [];
-  private found: Row[] = [];
+  private pageRows: Duty[] = [];
+  private found: Duty[] = [];
 
   constructor(private readonly ledger: Ledger, private readonly list: ListName) {}
 
   /// Returns the duties to show. It requests them only if `long` or the filter has changed. A row from another page
   /// stays while it is selected. Calls must not overlap. Throws Refusal.
-  async rows(long: LongQueue|undefined, names: FilterNames, isSelected: (about: string) => boolean): Promise<Row[]> {
+  async rows(long: LongQueue|undefined, names: FilterNames, isSelected: (about: string) => boolean): Promise<Duty[]> {
     const {ledger, list} = this;
     const chosen = new URLSearchParams(location.search);
     const wanted = countInAddress('page') ?? 1;

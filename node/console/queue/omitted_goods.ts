@@ -6,7 +6,7 @@ import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
 /// Renders the node's warning about its response to `conditions`, or null if it has none.
-export function omittedGoods({omits}: Table, conditions: Record<string, string>): Child {
+export function omittedGoods({omits}: Table<unknown>, conditions: Record<string, string>): Child {
   if (!omits) return null;
   const {origin, origins, ...others} = conditions;
   const sought = origin ?? origins ?? others['mined_in'] ?? others['value'] ?? '';

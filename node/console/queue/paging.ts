@@ -1,5 +1,5 @@
 // What the certificate list and the pages of other tables share: their paging, and the description of their conditions.
-import {Ledger, Query} from '../api/ledger';
+import {Ledger, UrlQuery} from '../api/ledger';
 import {nameOf} from '../tables/table_view';
 import {countInAddress, numberInAddress} from '../ui/address';
 import {Child, h} from '../ui/dom';
@@ -10,7 +10,7 @@ const defaultPageRows = 100;
 /// The query in the page's URL.
 export interface PagedQuery {
   conditions: Record<string, string>;
-  order: Query;  ///< empty for the table's own order
+  order: UrlQuery;  ///< empty for the table's own order
   limit: number;
   offset: number;
 }

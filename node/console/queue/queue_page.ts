@@ -1,6 +1,6 @@
 // The work queue: its heading, the alert for new discrepancies, the tabs, and a summary of finished work.
 import {loadCompanyNames} from '../api/company_names';
-import {Ledger, Row, tablePage, unlessForbidden} from '../api/ledger';
+import {ColumnName, Ledger, Query, tablePage, unlessForbidden} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {isOwnOfficer} from '../api/office';
 import {namesByCode} from '../api/participant_names';
@@ -24,7 +24,7 @@ import {openStep} from '../ui/step';
 import {afterTyping} from '../ui/typing';
 import {amount, count, day, TextKey, translate} from '../words/words';
 
-import {Duties, dutiesToDownload, ListName, listNames, loadDuties} from './duties';
+import {Duties, dutiesToDownload, Duty, ListName, listNames, loadDuties} from './duties';
 import {ListPager} from './list_pager';
 import {layouts} from './lists';
 import {replaceKeepingFocus, TaskList} from './task_list';
@@ -43,7 +43,8 @@ const alertsMax = 2;
 async function recentWork(ledger: Ledger, {party, kind}: Key): Promise<Child> {
   if (kind === 'observer') return null;
   const yesterday = new Date(Date.parse(ledger.status.ledger_time) - dayMs).toISOString().slice(0, 10);
-  const total = async (text: TextKey, query: Record<string, string>, weight: string) => {
+  const total =
+      async (text: TextKey, query: Omit<Query<'certificates'>, 'order'|'sums'>, weight: ColumnName<'certificates'>) => {
     const sums = await ledger.sums('certificates', query);
     return link(certificatesPage(query), translate(text, {count: count(sums['rows']), carats: amount(sums[weight])}));
   };
@@ -195,7 +196,7 @@ export class QueuePage {
   }
 
   /// Returns the tasks of a list, including `rows` of a long queue, and the names in them.
-  private async describe(work: Work, name: ListName, rows: Row[], current: Names['companies']):
+  private async describe(work: Work, name: ListName, rows: Duty[], current: Names['companies']):
       Promise<{tasks: Task[], names: Names}> {
     const shown = withDuties(work, name, rows);
     const numbers = certificatesIn(shown, name);

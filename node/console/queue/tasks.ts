@@ -1,6 +1,5 @@
 // Turns duties and private records into the rows of the work queue, with the names of countries and companies.
 import {CompanyNames} from '../api/company_names';
-import {Row} from '../api/ledger';
 import {Application, Invitation} from '../api/office';
 import {Assessment, Concern, concernText} from '../concerns/concern';
 import {Assessments} from '../concerns/load';
@@ -10,7 +9,7 @@ import {originNames, originsIn, territoryName} from '../records/origins';
 import {Draft} from '../signing/drafts';
 import {actionLabel, capitalized, dutyHeading, periodName, TextKey, translate} from '../words/words';
 
-import {ListName} from './duties';
+import {Duty, ListName} from './duties';
 import {Discrepancy, Work} from './work';
 
 export type Receipt = 'waiting'|'confirmed'|'discrepancy'|'unchecked';
@@ -88,7 +87,7 @@ export function textsOfKind(kind: string): [string, string] {
 }
 
 /// Returns what a duty is about: a country, a period, a key's holder, or the id of a record or certificate.
-function subjectOf(duty: Row, names: Names): string {
+function subjectOf(duty: Duty, names: Names): string {
   const [about, event, record] = [textOf(duty['about']), textOf(duty['event']), textOf(duty['record'])];
   if (['chair.handover', 'key.viewing', 'participant.merge'].includes(event)) return countryOf(about, names);
   // The key of a total or a report ends with its quarter, as in BW-export-2007Q2.
@@ -102,19 +101,19 @@ function subjectOf(duty: Row, names: Names): string {
 const reportCodes = ['seals', 'importer_parcels', 'importer_declared', 'importer_confirmed'];
 const isFromReport = ({code, source}: Concern) => !source && reportCodes.includes(code);
 
-function receiptOf(duty: Row, {discrepancies}: Work, {concerns, failed}: Assessment): Receipt|undefined {
+function receiptOf(duty: Duty, {discrepancies}: Work, {concerns, failed}: Assessment): Receipt|undefined {
   if (discrepancies.some(({number}) => number === duty['about']) || concerns.some(isFromReport)) return 'discrepancy';
   if (!duty['acknowledgement_at']) return duty['importer_trader'] ? 'waiting' : undefined;
   return failed ? 'unchecked' : 'confirmed';
 }
 
-function remarksOf({duty_id: id, remarks}: Row, names: Names): string {
+function remarksOf({duty_id: id, remarks}: Duty, names: Names): string {
   if (id === 'origin_to_add')
     return originNames(originsIn({origins: textOf(remarks)}), (code) => countryOf(code, names)).join(', ');
   return quotingDuties.includes(textOf(id)) ? textOf(remarks) : '';
 }
 
-function dutyTask(duty: Row, work: Work, names: Names): Task {
+function dutyTask(duty: Duty, work: Work, names: Names): Task {
   const name = textOf(duty['duty_id']);
   const [what, explanation] = textsOfKind(name);
   const about = textOf(duty['about']);

@@ -5,7 +5,7 @@ import {Ledger, Row, unlessRefused} from '../api/ledger';
 import {Application, applications, Invitation, invitations, isOwnOfficer, Remark, remarks} from '../api/office';
 import {Draft, sharedDrafts} from '../signing/drafts';
 
-import {Duties, hasDutyAbout, isInList, ListName, listNames, loadDuties, unloadedCount} from './duties';
+import {Duties, Duty, hasDutyAbout, isInList, ListName, listNames, loadDuties, unloadedCount} from './duties';
 
 interface OfficeRecords {
   applications: Application[];
@@ -18,8 +18,8 @@ interface OfficeRecords {
 /// Everything that traders have reported about one certificate.
 export interface Discrepancy {
   number: string;
-  certificate: Row|undefined;  ///< its row of `certificates`; absent beyond `lookupsMax`
-  duties: Row[];
+  certificate: Row<'certificates'>|undefined;  ///< its row of `certificates`; absent beyond `lookupsMax`
+  duties: Duty[];
   remarks: Remark[];
 }
 
@@ -28,7 +28,7 @@ const dutyLists = ['arrivals', 'to_ship', 'overdue', 'other'] as const;
 type DutyList = typeof dutyLists[number];
 
 /// In a long queue, the lists lack most duties until withDuties() adds them.
-export interface Work extends Omit<OfficeRecords, 'remarks'>, Record<DutyList, Row[]> {
+export interface Work extends Omit<OfficeRecords, 'remarks'>, Record<DutyList, Duty[]> {
   duties: Duties;
   discrepancies: Discrepancy[];
 }
@@ -68,7 +68,7 @@ function concernsOffice({certificate}: Discrepancy, party: string, office: strin
 async function discrepanciesOf(ledger: Ledger, duties: Duties, remarked: Remark[]): Promise<Discrepancy[]> {
   const reported = duties.rows.filter((row) => isInList('discrepancies', row));
   const numbers = [...new Set([...reported.map(({about}) => String(about)), ...remarked.map(({number}) => number)])];
-  const certificates = new Map<string, Row|undefined>();
+  const certificates = new Map<string, Row<'certificates'>|undefined>();
   await forEachConcurrently(numbers.slice(0, lookupsMax), async (number) => {
     certificates.set(number, (await ledger.query('certificates', {number}))[0]);
   });
@@ -93,7 +93,7 @@ const loaded = new WeakMap<Ledger, Work>();
 export async function loadWork(ledger: Ledger, duties: Duties): Promise<Work> {
   const {remarks: remarked, ...records} = await loadOfficeRecords(ledger, duties.office);
   const listed = (name: ListName) => duties.rows.filter((row) => isInList(name, row));
-  const isEnrolment = ({duty_id: id, about}: Row) =>
+  const isEnrolment = ({duty_id: id, about}: Duty) =>
       id === 'key_to_approve' && records.enrolments.some(({public_key: key}) => key === about);
   const work = {
     ...records,
@@ -112,7 +112,7 @@ export async function loadWork(ledger: Ledger, duties: Duties): Promise<Work> {
 export const countOf = (work: Work, list: ListName) => work[list].length + unloadedCount(work.duties, list);
 
 /// Returns a copy of `work` whose list also has these duties of a long queue.
-export function withDuties(work: Work, list: ListName, rows: Row[]): Work {
+export function withDuties(work: Work, list: ListName, rows: Duty[]): Work {
   const name = dutyLists.find((one) => one === list);
   return name ? {...work, [name]: [...work[name], ...rows]} : work;
 }

@@ -1,21 +1,26 @@
 // Shows the declared figures of a shipment beside those of the importer and of the importing office.
-import {Row} from '../api/ledger';
+import {Cell, Cells, Row} from '../api/ledger';
 import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {amount, carats, count, day, TextKey, translate} from '../words/words';
+
+import {Certificate} from './origins';
 
 /// What one party found. Missing figures read "Not reported".
 export interface Measured {
   centicarats?: number|undefined;
   parcels?: number|undefined;
   sealsIntact?: boolean|undefined;
-  at?: Row[string];
+  at?: Cell;
   held?: Measured|undefined;  ///< what the office found at an earlier hold
   missing?: string;           ///< replaces "Not reported"
 }
 
+type ReportColumn = 'at'|'weight_centicarats'|'parcels'|'seals_unreported'|'seals_intact';
+
 /// Reads an acknowledgement from the columns of `row` whose names start with `prefix`.
-export function acknowledgementIn(row: Row, prefix = 'acknowledgement_'): Measured|undefined {
+export function acknowledgementIn<Prefix extends string>(
+    row: Cells<`${Prefix}${ReportColumn}`>, prefix: Prefix): Measured|undefined {
   if (!row[`${prefix}at`]) return undefined;
   return {
     at: row[`${prefix}at`],
@@ -26,7 +31,7 @@ export function acknowledgementIn(row: Row, prefix = 'acknowledgement_'): Measur
 }
 
 /// Returns what an office found when it held the goods, or undefined if this row of `history` states nothing.
-export function measurementIn(step: Row): Measured|undefined {
+export function measurementIn(step: Partial<Row<'history'>>): Measured|undefined {
   const centicarats = Number(step['measured_centicarats']) || undefined;
   const parcels = Number(step['counted_parcels']) || undefined;
   const sealsIntact = areSealsIntact(step['seal_condition']);
@@ -50,7 +55,7 @@ export function measurementText({centicarats, parcels, sealsIntact}: Measured): 
 }
 
 /// Returns the figures that an office has confirmed. A receipt that only the trader confirmed has none.
-function confirmedIn(certificate: Row): Measured|undefined {
+function confirmedIn(certificate: Certificate): Measured|undefined {
   if (!certificate['received'] || certificate['unchecked']) return undefined;
   return {
     at: certificate['receipt_date'] ?? certificate['received'],
@@ -60,14 +65,14 @@ function confirmedIn(certificate: Row): Measured|undefined {
 }
 
 /// Returns the step that put the goods on hold, if they still are. `steps` has the history, oldest first.
-export function holdingStep(certificate: Row, steps: Row[]): Row|undefined {
+export function holdingStep(certificate: Certificate, steps: Row<'history'>[]): Row<'history'>|undefined {
   if (certificate['state'] !== 'held') return undefined;
   return steps.filter(({event}) => ['receipt.confirm', 'receipt.withdraw', 'receipt.hold'].includes(String(event)))
       .pop();
 }
 
 /// Returns what the office stated last. Only a hold states the condition of the seals.
-export function statedByOffice(certificate: Row, steps: Row[]): Measured|undefined {
+export function statedByOffice(certificate: Certificate, steps: Row<'history'>[]): Measured|undefined {
   const hold = holdingStep(certificate, steps);
   const measured = steps.flatMap((step) => measurementIn(step) ?? []).pop();
   const later =
@@ -107,8 +112,9 @@ function sealsCell(isIntact: boolean|undefined, isOffice: boolean): Child {
 /// Renders the comparison for a row of the table `certificates`. The row may list its `seals` as text. `importer`
 /// replaces the figures on the ledger, for example with those that the user is about to sign.
 export function comparison(
-    certificate: Row, office: Measured|undefined, importer = acknowledgementIn(certificate)): HTMLElement {
-  const heading = (text: TextKey, at: Row[string]) =>
+    certificate: Certificate, office: Measured|undefined,
+    importer = acknowledgementIn(certificate, 'acknowledgement_')): HTMLElement {
+  const heading = (text: TextKey, at: Cell) =>
       h('th', {scope: 'col', class: 'n'}, translate(text), h('small', {}, day(at)));
   const row = (label: Child, declared: Child, cell: (found: Measured) => Child) =>
       h('tr', {}, h('th', {scope: 'row'}, label), [

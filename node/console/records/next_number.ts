@@ -1,9 +1,9 @@
 // Proposes the number of a new certificate.
-import {Ledger, Row} from '../api/ledger';
+import {Cell, Ledger} from '../api/ledger';
 
 const defaultDigits = 7;
 
-function numberAfter(number: Row[string]): string {
+function numberAfter(number: Cell): string {
   return String(number).replace(/\d+$/, (digits) => String(Number(digits) + 1).padStart(digits.length, '0'));
 }
 

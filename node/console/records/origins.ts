@@ -1,5 +1,5 @@
 // Loads and formats the set of territories where the goods of a certificate or lot were mined.
-import {Ledger, Row} from '../api/ledger';
+import {Cells, Ledger, Row} from '../api/ledger';
 import {countryCodes, countryName} from '../formats/countries';
 import {Fields} from '../proof/wire';
 import {capitalized, participantName, translate} from '../words/words';
@@ -11,7 +11,7 @@ export interface Origins {
 
 /// Reads the origins of a table row. Tables separate the codes with spaces or semicolons, and mark an unknown part with
 /// the entry "unknown" or the column `unknown_origin`. A row without a list has its only origin in `origin`.
-export function originsIn(row: Row): Origins {
+export function originsIn(row: Partial<Cells<'origin'|'origins'|'unknown_origin'>>): Origins {
   const entries = String(row['origins'] ?? row['origin'] ?? '').split(/[; ]+/).filter(Boolean);
   return {
     codes: entries.filter((entry) => entry !== 'unknown'),
@@ -67,9 +67,12 @@ export function originsText(origins: Origins, nameOf?: (code: string) => string)
   return names.length > 1 ? translate('origin_mixed', {list: names.join(', ')}) : names[0] ?? translate('paper_mixed');
 }
 
+/// A row of `certificates`, to which a page can add the lists that have their own tables.
+export type Certificate = Row<'certificates'>&Partial<Cells<'origins'|'seals'>>;
+
 /// Returns the row of `certificates` with this id, or undefined if there is none. Adds the column `origins` for a
 /// certificate that has several.
-export async function loadCertificate(ledger: Ledger, number: string): Promise<Row|undefined> {
+export async function loadCertificate(ledger: Ledger, number: string): Promise<Certificate|undefined> {
   const [[row], {messages}] = await Promise.all([ledger.query('certificates', {number}), ledger.schema()]);
   const hasLists = messages['CertificateRecord']?.some((field) => field.json === 'origins' && ledger.supports(field));
   if (!row || row['origin'] || !hasLists) return row;

@@ -1,6 +1,6 @@
 // States who vouches for a certificate and for its receipt, and who knows its confidential value. The public page uses
 // this module too.
-import {Row} from '../api/ledger';
+import {Cell} from '../api/ledger';
 import {Fields, Json} from '../proof/wire';
 import {h} from '../ui/dom';
 import {language, TextKey, translate} from '../words/words';
@@ -13,11 +13,11 @@ const sentences: Partial<Record<string, TextKey>> = {
 };
 
 /// Returns true if only one side vouches for what the other side did on paper.
-export const isOneSided = (voucher: Row[string]) => voucher === 'importer_only' || voucher === 'exporter_only';
+export const isOneSided = (voucher: Cell) => voucher === 'importer_only' || voucher === 'exporter_only';
 
 /// Renders a sentence for each voucher, such as "importer_only". A one-sided voucher is highlighted. The other
 /// sentences reassure the reader, so they appear only if the certificate `isSound`.
-export function vouchingNotes(isSound: boolean, ...vouchers: Row[string][]): HTMLElement {
+export function vouchingNotes(isSound: boolean, ...vouchers: Cell[]): HTMLElement {
   const texts = (oneSided: boolean) => vouchers.filter((voucher) => isOneSided(voucher) === oneSided)
                                            .flatMap((voucher) => sentences[String(voucher)] ?? [])
                                            .map((text) => translate(text))

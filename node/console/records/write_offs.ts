@@ -3,7 +3,7 @@ import {EventSince} from 'generated/rules';
 
 import {forEachConcurrently} from '../api/batches';
 import {correctionPage} from '../api/corrections';
-import {Ledger, Row, unlessRefused} from '../api/ledger';
+import {Cells, ColumnName, Ledger, Row, tablePage, unlessRefused} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {hundredths} from '../proof/wire';
 import {Child, h, link} from '../ui/dom';
@@ -26,19 +26,19 @@ const lotWriteOffsMax = 25;
 export const hasWriteOffs = (ledger: Ledger) => ledger.supports({since: EventSince.stockWriteOff});
 export const mayWriteOff = (ledger: Ledger) => hasWriteOffs(ledger) && ledger.key?.kind === 'body';
 
-export function originsOfRow(row: Row, {participants}: Names): string {
+export function originsOfRow(row: Cells<'origins'>, {participants}: Names): string {
   return capitalized(originsText(originsIn(row), (code) => territoryName(code, participants)));
 }
 
 /// Sorts `rows` by date, and then by time of entry.
-export function newestFirst(rows: Row[]): Row[] {
-  const timeOf = (row: Row, column: string) => Date.parse(String(row[column]));
+export function newestFirst(rows: Row<'written_off'>[]): Row<'written_off'>[] {
+  const timeOf = (row: Row<'written_off'>, column: ColumnName<'written_off'>) => Date.parse(String(row[column]));
   return rows.sort(
       (one, other) => timeOf(other, 'write_off_date') - timeOf(one, 'write_off_date') ||
           timeOf(other, 'entered') - timeOf(one, 'entered'));
 }
 
-export function writeOffSources({sources, allocated}: Row): Child {
+export function writeOffSources({sources, allocated}: Row<'written_off'>): Child {
   const items = String(sources ?? '').split('; ').filter(Boolean).map((entry) => {
     const [source = '', weight = '0'] = entry.split(':');
     const name = isCertificateId(source) ? certificateLink(source) : h('bdi', {}, source);
@@ -53,15 +53,16 @@ export function writeOffSources({sources, allocated}: Row): Child {
 }
 
 /// Returns undefined unless `record` is the state key of a write-off. Throws Refusal.
-export async function loadWriteOff(ledger: Ledger, record: string): Promise<Row|undefined> {
+export async function loadWriteOff(ledger: Ledger, record: string): Promise<Row<'written_off'>|undefined> {
   const [kind, id = ''] = record.split('/');
   return kind === 'write-off' ? (await ledger.query('written_off', {id}))[0] : undefined;
 }
 
 /// Returns the weight that was entered, in hundredths of a carat, even if the write-off was undone.
-export const enteredWeight = (row: Row) => Number(row[row['cancelled'] ? 'undone_centicarats' : 'weight_centicarats']);
+export const enteredWeight = (row: Row<'written_off'>) =>
+    Number(row[row['cancelled'] ? 'undone_centicarats' : 'weight_centicarats']);
 
-export function writeOffCard(row: Row, names: Names): HTMLElement {
+export function writeOffCard(row: Row<'written_off'>, names: Names): HTMLElement {
   const {kind, trader, write_off_date: date, cause} = row;
   const pairs: [string, Child][] = [
     [choiceLabel(String(kind)), carats(enteredWeight(row))],
@@ -81,22 +82,22 @@ export async function lotWriteOffsCard(ledger: Ledger, number: string): Promise<
   const draws =
       await unlessRefused(ledger.query('write_offs_sources', {number, order: '-key', limit: lotWriteOffsMax + 1}), []);
   if (draws.length === 0) return null;
-  const rows: Row[] = [];
+  const rows: Row<'written_off'>[] = [];
   await forEachConcurrently(draws.slice(0, lotWriteOffsMax), async (draw) => {
-    rows.push({...await loadWriteOff(ledger, `write-off/${draw['key']}`), ...draw});
+    rows.push(
+        {...await loadWriteOff(ledger, `write-off/${draw['key']}`) as Row<'written_off'>, ...draw, id: draw['key']});
   });
-  const name =
-      ({key,
-        kind}: Row) => [link(`/record/write-off/${key}`, h('bdi', {}, key)), h('small', {}, choiceLabel(String(kind)))];
-  const weight = ({weight_centicarats: taken, cancelled, last_correction: undo}: Row) => cancelled ?
+  const name = ({id, kind}: Row<'written_off'>) =>
+      [link(`/record/write-off/${id}`, h('bdi', {}, id)), h('small', {}, choiceLabel(String(kind)))];
+  const weight = ({weight_centicarats: taken, cancelled, last_correction: undo}: Row<'written_off'>) => cancelled ?
       [h('del', {}, amount(taken)), h('small', {}, link(correctionPage(String(undo)), translate('write_off_undone')))] :
       amount(taken);
-  const columns: Column<Row>[] = [
+  const columns: Column<Row<'written_off'>>[] = [
     {label: translate('kind_write_off'), cell: name, isUnlabelled: true},
     {label: translate('list_date'), cell: (row) => day(row['write_off_date'])},
     {label: translate('goods_weight'), cell: weight, isNumber: true},
   ];
-  const all = h('footer', {}, link(`/table/write_offs_sources?number=${number}`, translate('list_show_more')));
+  const all = h('footer', {}, link(tablePage('write_offs_sources', {number}), translate('list_show_more')));
   return card(
       translate('stock_write_offs'), [dataTable(columns, newestFirst(rows)), draws.length > rows.length ? all : null]);
 }

@@ -1,7 +1,7 @@
 // Lists who learns of a certificate's correction by itself, and whom the officer must tell.
 import {Side} from '../api/company_names';
 import {Correction, isOfCertificate} from '../api/corrections';
-import {Ledger} from '../api/ledger';
+import {ColumnName, Ledger} from '../api/ledger';
 import {companies, isOwnOfficer} from '../api/office';
 import {optional} from '../api/optional_data';
 import {isUnconnected} from '../api/unconnected';
@@ -30,7 +30,7 @@ async function recipientsOf(ledger: Ledger, correction: Correction, names: Names
       [ledger.query('certificates', {number: correction.about}), ledger.query('participants'), mailAddresses(ledger)]);
   if (!certificate) return [];
   const isConnected = (party: string) => !isUnconnected(participants.find(({code}) => code === party));
-  const valuesOf = (name: string) => {
+  const valuesOf = (name: ColumnName<'certificates'>) => {
     const kept = String(certificate[name] ?? '');
     return correction.changes.find(({field}) => field === name) ?? {before: kept, after: kept};
   };

@@ -1,6 +1,5 @@
 // The stock by trader and origin: what was received, re-exported and written off, and what remains.
-import {Query} from '../api/bounded_queries';
-import {responseRowsMax, Row, tableToDownload} from '../api/ledger';
+import {ColumnName, Query, responseRowsMax, Row, tableToDownload} from '../api/ledger';
 import {concernChips} from '../concerns/chips';
 import {decimalText} from '../issuing/controls';
 import {StockFilter} from '../issuing/stock';
@@ -20,9 +19,11 @@ const table = 'stock_balances';
 /// Begins those values in the list of origins that include mixed goods.
 const mixedOrNot = '+';
 
+type Figure = [label: string, column: ColumnName<typeof table>];
+
 /// Returns the label and the table's column of each figure.
-function figuresOf({ledger}: StockView): [string, string][] {
-  const traded: [string, string][] = [
+function figuresOf({ledger}: StockView): Figure[] {
+  const traded: Figure[] = [
     [translate('stock_received'), 'received_centicarats'], [translate('stock_reexported'), 'reexported_centicarats']
   ];
   if (!hasWriteOffs(ledger)) return [...traded, [translate('stock_remaining_most'), 'left_centicarats']];
@@ -33,8 +34,8 @@ function figuresOf({ledger}: StockView): [string, string][] {
 }
 
 /// `total` has the sums of all balances.
-export function balanceTotals(view: StockView, total: Row): HTMLElement {
-  const stat = ([label, column]: [string, string]) => {
+export function balanceTotals(view: StockView, total: Row<'stock_balances'>): HTMLElement {
+  const stat = ([label, column]: Figure) => {
     const hasDeclared = column === 'received_centicarats' && view.showsOwner;
     return h(
         'div', {}, h('dt', {}, hasDeclared ? translate('stock_received_all') : label),
@@ -43,18 +44,18 @@ export function balanceTotals(view: StockView, total: Row): HTMLElement {
   return h('dl', {id: 'stock-totals', class: 'card stats'}, figuresOf(view).map(stat));
 }
 
-const ownerOf = ({owner}: Row) => String(owner ?? '');
-const isSubtotal = (row: Row) => !('origins' in row);
-const ownerName = ({names}: StockView, row: Row) =>
+const ownerOf = ({owner}: Row<'stock_balances'>) => String(owner ?? '');
+const isSubtotal = (row: Row<'stock_balances'>) => !('origins' in row);
+const ownerName = ({names}: StockView, row: Row<'stock_balances'>) =>
     names.companies.ofTrader(ownerOf(row)) || translate('stock_no_owner');
 
-function conditionsOf({stock}: StockView, {owner, origin, origins}: StockFilter): Query {
+function conditionsOf({stock}: StockView, {owner, origin, origins}: StockFilter): Query<typeof table> {
   return {...owner ? {owner} : {}, ...origin ? {mined_in: origin} : {}, ...origins ? {origins} : {}, ...stock.own};
 }
 
 /// Renders the stops and checks of a row's lots. The node assesses lots one by one, so only those of `listing` are
 /// known.
-function concernsCell({lots, assessments}: Listing, row: Row): Child {
+function concernsCell({lots, assessments}: Listing, row: Row<'stock_balances'>): Child {
   const origins = JSON.stringify(originsIn(row));
   const own = lots.filter((lot) => lot.owner === ownerOf(row) && JSON.stringify(lot.origins) === origins);
   const openOf = (source: string) => assessments(source).concerns.filter(({level}) => level !== 'note');
@@ -71,7 +72,7 @@ function concernsCell({lots, assessments}: Listing, row: Row): Child {
   ];
 }
 
-function actionCell(view: StockView, row: Row): Child {
+function actionCell(view: StockView, row: Row<'stock_balances'>): Child {
   const [owner, lots] = [ownerOf(row), Number(row['lots'] ?? 0)];
   const action = (href: string, text: string, ...subject: string[]) =>
       h('a', {href, 'aria-label': [text, ownerName(view, row), ...subject].join(', ')}, text);
@@ -86,18 +87,19 @@ function actionCell(view: StockView, row: Row): Child {
 }
 
 /// `owners` has the sums for each owner, which also cover the rows that are not loaded.
-function balanceTable(view: StockView, owners: Row[], rows: Row[], listing: Listing): HTMLElement {
-  const figure = ([label, column]: [string, string]): Column<Row> => ({
+function balanceTable(
+    view: StockView, owners: Row<'stock_balances'>[], rows: Row<'stock_balances'>[], listing: Listing): HTMLElement {
+  const figure = ([label, column]: Figure): Column<Row<'stock_balances'>> => ({
     label: translate('stock_in_carats', {label}),
     cell: (row) => h(column === 'left_centicarats' ? 'b' : 'span', {}, amount(Number(row[column] ?? 0))),
     total: amount(owners.reduce((sum, row) => sum + Number(row[column] ?? 0), 0)),
     isNumber: true
   });
-  const name = (row: Row) => isSubtotal(row) ?
+  const name = (row: Row<'stock_balances'>) => isSubtotal(row) ?
       h('bdi', {class: 'owner'}, ownerName(view, row)) :
       h('span', {class: view.showsOwner && 'part'}, originsOfRow(row, view.names));
   const action = translate('list_action');
-  const columns: Column<Row>[] = [
+  const columns: Column<Row<'stock_balances'>>[] = [
     {
       label: translate(view.showsOwner ? 'stock_owner_and_origin' : 'stock_origin'),
       cell: name,
@@ -113,7 +115,7 @@ function balanceTable(view: StockView, owners: Row[], rows: Row[], listing: List
       isUnlabelled: true
     }
   ];
-  const group = (owner: Row) => {
+  const group = (owner: Row<'stock_balances'>) => {
     const own = rows.filter((row) => ownerOf(row) === ownerOf(owner));
     return own.length > 0 && view.showsOwner ? [owner, ...own] : own;
   };
@@ -124,7 +126,7 @@ async function download(view: StockView, filter: StockFilter): Promise<void> {
   const {rows} = await tableToDownload(view.ledger, table, conditionsOf(view, filter));
   const figures = figuresOf(view);
   const labels = figures.map(([label]) => translate('stock_in_carats', {label}));
-  const line = (row: Row) =>
+  const line = (row: Row<'stock_balances'>) =>
       [ownerName(view, row), originsOfRow(row, view.names),
        ...figures.map(([, column]) => decimalText(BigInt(row[column] ?? 0))), String(row['lots'] ?? 0)];
   const heading = [translate('stock_owner'), translate('stock_origin'), ...labels, translate('stock_lots')];
@@ -157,7 +159,7 @@ export async function balanceList(view: StockView, oldest: Listing, input: Stock
   ]);
   if (allOwners.length === 0) return emptyState(translate('stock_empty'));
   const list = h('div', {id: 'balances'});
-  const load = async(filter: StockFilter, before: Row[] = []): Promise<Child> => {
+  const load = async(filter: StockFilter, before: Row<'stock_balances'>[] = []): Promise<Child> => {
     const conditions = conditionsOf(view, filter);
     const [page, owners, listing] = await Promise.all([
       ledger.table(table, {...conditions, order: 'owner', limit: pageRows, offset: before.length}),

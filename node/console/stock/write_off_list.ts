@@ -1,7 +1,6 @@
 // The list "Polishing and losses", from which an office can undo a write-off.
-import {Query} from '../api/bounded_queries';
 import {choicePage, correctionPage} from '../api/corrections';
-import {responseRowsMax, Row, tableToDownload, unlessRefused} from '../api/ledger';
+import {ColumnName, Query, responseRowsMax, Row, Sum, tableToDownload, unlessRefused} from '../api/ledger';
 import {decimalText} from '../issuing/controls';
 import {choiceLabel} from '../records/labels';
 import {enteredWeight, mayWriteOff, newestFirst, originsOfRow, writeOffSources} from '../records/write_offs';
@@ -15,21 +14,24 @@ import {amount, day, translate} from '../words/words';
 
 import {filterList, moreButton, pageRows, StockInput, StockView} from './view';
 
+type Owner = Pick<Query<'written_off'>, 'participant'|'trader'>;
+
 const order = '-write_off_date';
 
-function conditionsOf({stock}: StockView, {filter}: StockInput): Query {
+function conditionsOf({stock}: StockView, {filter}: StockInput): Owner {
   const {participant = '', owner: trader = filter.owner} = stock.own;
   return {participant, ...trader ? {trader} : {}};
 }
 
 /// Loads the page that follows `before`. The node sorts by one column only, so a day that spans several pages is loaded
 /// again, by its times of entry.
-async function loadPage({ledger}: StockView, conditions: Query, before: Row[]): Promise<{rows: Row[], more: boolean}> {
+async function loadPage({ledger}: StockView, conditions: Owner, before: Row<'written_off'>[]):
+    Promise<{rows: Row<'written_off'>[], more: boolean}> {
   const {rows, more} =
       await ledger.table('written_off', {...conditions, order, limit: pageRows, offset: before.length});
   const dates = [...new Set(rows.map((row) => String(row['write_off_date'])))];
   const days = await Promise.all(dates.map((date, at) => {
-    const isOfDay = (row: Row) => row['write_off_date'] === date;
+    const isOfDay = (row: Row<'written_off'>) => row['write_off_date'] === date;
     const [own, offset] = [rows.filter(isOfDay), before.filter(isOfDay).length];
     if (offset === 0 && !(more && at === dates.length - 1)) return newestFirst(own);
     return ledger.query(
@@ -39,7 +41,7 @@ async function loadPage({ledger}: StockView, conditions: Query, before: Row[]): 
 }
 
 /// `pending` has the corrections that wait for a signature.
-function statusCell({ledger}: StockView, pending: Row[], {id, cancelled}: Row): Child {
+function statusCell({ledger}: StockView, pending: Row<'corrections'>[], {id, cancelled}: Row<'written_off'>): Child {
   if (cancelled) return tag('waiting', translate('write_off_undone'), 'back');
   const undo = pending.find(({about}) => about === id);
   if (undo)
@@ -48,17 +50,19 @@ function statusCell({ledger}: StockView, pending: Row[], {id, cancelled}: Row): 
   return mayWriteOff(ledger) ? h('a', {href, class: 'noprint', 'aria-label': `${text}, ${id}`}, text) : null;
 }
 
-function columnsOf(view: StockView, pending: Row[], total: Row): Column<Row>[] {
+function columnsOf(
+    view: StockView, pending: Row<'corrections'>[], total: Sum<'write_offs'>): Column<Row<'written_off'>>[] {
   const {names, showsOwner} = view;
   // The record lists lots that may belong to other traders, so a members-only network does not show it to a trader.
-  const name = ({id}: Row) => h('bdi', {class: 'whole'}, showsOwner ? link(`/record/write-off/${id}`, id) : id);
-  const what = (row: Row) =>
+  const name = ({id}: Row<'written_off'>) =>
+      h('bdi', {class: 'whole'}, showsOwner ? link(`/record/write-off/${id}`, id) : id);
+  const what = (row: Row<'written_off'>) =>
       [h('b', {}, choiceLabel(String(row['kind']))), h('small', {}, name(row)),
        row['cause'] ? h('small', {}, h('q', {dir: 'auto'}, row['cause'])) : null];
-  const goods = (row: Row) => showsOwner && row['trader'] ?
+  const goods = (row: Row<'written_off'>) => showsOwner && row['trader'] ?
       [h('bdi', {}, names.companies.ofTrader(row['trader'])), h('small', {}, originsOfRow(row, names))] :
       originsOfRow(row, names);
-  const weight = (row: Row) => h(row['cancelled'] ? 'del' : 'b', {}, amount(enteredWeight(row)));
+  const weight = (row: Row<'written_off'>) => h(row['cancelled'] ? 'del' : 'b', {}, amount(enteredWeight(row)));
   const status = translate('changed_state');
   return [
     {label: translate('kind_write_off'), cell: what, total: translate('stock_total'), isUnlabelled: true},
@@ -80,11 +84,12 @@ function columnsOf(view: StockView, pending: Row[], total: Row): Column<Row>[] {
   ];
 }
 
-async function download({ledger, names}: StockView, conditions: Query): Promise<void> {
+async function download({ledger, names}: StockView, conditions: Owner): Promise<void> {
   const {rows} = await tableToDownload(ledger, 'written_off', {...conditions, order});
-  const text = (column: string) => (row: Row) => String(row[column] ?? '');
-  const flag = (column: string) => (row: Row) => translate(row[column] ? 'yes' : 'no');
-  const columns: [string, (row: Row) => string][] = [
+  const text = (column: ColumnName<'written_off'>) => (row: Row<'written_off'>) => String(row[column] ?? '');
+  const flag = (column: ColumnName<'written_off'>) => (row: Row<'written_off'>) =>
+      translate(row[column] ? 'yes' : 'no');
+  const columns: [string, (row: Row<'written_off'>) => string][] = [
     [translate('kind_write_off'), text('id')],
     [translate('list_date'), text('write_off_date')],
     [translate('field_stock_trader'), ({trader}) => names.companies.ofTrader(trader)],
@@ -111,7 +116,7 @@ export async function writeOffList(view: StockView, input: StockInput): Promise<
     showsOwner ? unlessRefused(ledger.query('corrections', undos), []) : []
   ]);
   const list = h('div', {id: 'write-offs'});
-  const load = async(conditions: Query, before: Row[] = []): Promise<Child> => {
+  const load = async(conditions: Owner, before: Row<'written_off'>[] = []): Promise<Child> => {
     const [page, total] = await Promise.all(
         [loadPage(view, conditions, before), ledger.sums('write_offs', {...conditions, cancelled: 0})]);
     const rows = [...new Map([...before, ...page.rows].map((row) => [row['id'], row])).values()];

@@ -1,6 +1,6 @@
 // Explains the dollars in the tables of a network with confidential values. It marks published totals as proven,
 // reported or held back, and gives the cause of each empty cell, which must not pass for a zero.
-import {Row} from '../api/ledger';
+import {AnyTable, Row} from '../api/ledger';
 import {Child, h} from '../ui/dom';
 import {tag, Tone} from '../ui/status';
 import {amount, count, translate, translateCount} from '../words/words';
@@ -47,16 +47,16 @@ export function statusLegend(used: Standing[]): Child {
 }
 
 /// Returns the standing of the total whose columns start with `prefix`, such as "exported_" or "".
-export function standingIn(row: Row, prefix: string): Standing {
+export function standingIn(row: Row<AnyTable>, prefix: string): Standing {
   return {status: asStatus(row[`${prefix}status`]), unchecked: Number(row[`${prefix}unchecked_entries`] ?? 0)};
 }
 
 /// Returns true for a row of `totals` that only belongs to a span. The span's last quarter has its total and its count
 /// of unchecked values.
-const isInsideSpan = (row: Row) => row['to_quarter'] !== undefined && row['to_quarter'] !== row['quarter'];
+const isInsideSpan = (row: Row<AnyTable>) => row['to_quarter'] !== undefined && row['to_quarter'] !== row['quarter'];
 
 /// Renders a status column's cell, or returns undefined if it has no status of a total.
-export function statusCell(row: Row, column: string): HTMLElement|undefined {
+export function statusCell(row: Row<AnyTable>, column: string): HTMLElement|undefined {
   const {status, unchecked} = standingIn(row, column.replace(/status$/, ''));
   if (status === 'proven' && isInsideSpan(row)) return h('span', {class: 'soft'}, translate('total_see_last_quarter'));
   return status && statusBadge({status, unchecked});
@@ -64,13 +64,13 @@ export function statusCell(row: Row, column: string): HTMLElement|undefined {
 
 /// Returns a figure of the table `reported` for display, or undefined for any other cell. That table has hundredths of
 /// the quantity that its column `what` names, even if that is a count.
-export function reportedFigure(name: string, row: Row, column: string): string|undefined {
+export function reportedFigure(name: string, row: Row<AnyTable>, column: string): string|undefined {
   if (name !== 'reported' || !['reported', 'ledger'].includes(column)) return undefined;
   return String(row['what']).endsWith('_certs') ? count(Number(row[column]) / 100) : amount(row[column]);
 }
 
 /// Returns the text that replaces an empty cell, or "" if the cell has a value or none applies.
-export type Missing = (row: Row, column: string) => string;
+export type Missing = (row: Row<AnyTable>, column: string) => string;
 
 /// The tables of published figures, whose dollars are empty only if a participant has not published them.
 const publishedTables = ['published', 'vintages', 'totals', 'statistics', 'event_stats_trade'];
@@ -110,7 +110,7 @@ export function missingDollars(name: string, columns: string[]): Missing {
 }
 
 /// Renders the explanations of the marks and the confidential cells in these rows and columns.
-export function tableLegend(rows: Row[], columns: string[], missing: Missing): Child {
+export function tableLegend(rows: Row<AnyTable>[], columns: string[], missing: Missing): Child {
   const texts = new Set(rows.flatMap((row) => columns.map((column) => missing(row, column))));
   const prefixes = columns.flatMap((column) => /^(\w*?)(?:status|unchecked_entries)$/.exec(column)?.[1] ?? []);
   const marks = rows.filter((row) => !isInsideSpan(row)).flatMap((row) => prefixes.map((one) => standingIn(row, one)));
@@ -128,7 +128,7 @@ const totalsTables = ['published', 'summary', 'trade'];
 const totalColumn = /^(?:(mined|exported|imported|export|import)_(?:centicarats|cents|certs)|exports|imports)$/;
 
 /// Returns the text for an empty cell of the table `name` that stands for a missing figure, or "" for any other.
-export function unreportedText(name: string, row: Row, column: string): string {
+export function unreportedText(name: string, row: Row<AnyTable>, column: string): string {
   const total = totalsTables.includes(name) ? totalColumn.exec(column) : null;
   if (total && column.endsWith('_cents') && row[`${total[1]}_status`] === 'held_back')
     return translate('total_held_back');
@@ -138,7 +138,7 @@ export function unreportedText(name: string, row: Row, column: string): string {
 
 /// A record of `statistics` has zeros for all that it does not report: trade in a report of production, production in
 /// one of trade, an omitted value, and everything in a notice of delay.
-function isUnreported(row: Row, column: string): boolean {
+function isUnreported(row: Row<AnyTable>, column: string): boolean {
   const [, quantity] = /^(produced|exported|imported)_/.exec(column) ?? [];
   if (!quantity) return false;
   const isOtherReport = String(row['period']).includes('Q') === (quantity === 'produced');
@@ -146,17 +146,17 @@ function isUnreported(row: Row, column: string): boolean {
 }
 
 /// A certificate has zeros for the figures of a receipt, an acknowledgement or a correction that has not happened.
-function isUnmeasured(row: Row, column: string): boolean {
+function isUnmeasured(row: Row<AnyTable>, column: string): boolean {
   return (column.startsWith('received_') && row['received'] === undefined) ||
       (column.startsWith('acknowledgement_') && row['acknowledgement_at'] === undefined) ||
       column === 'first_weight_centicarats';
 }
 
 /// Returns the rows of the table `name` without the zeros that are not figures.
-export function withoutPlaceholders(name: string, rows: Row[]): Row[] {
+export function withoutPlaceholders(name: string, rows: Row<AnyTable>[]): Row<AnyTable>[] {
   if (!['statistics', 'certificates', 'parcels'].includes(name)) return rows;
   const isPlaceholder = name === 'statistics' ? isUnreported : isUnmeasured;
-  const figures = (row: Row) =>
+  const figures = (row: Row<AnyTable>) =>
       Object.entries(row).filter(([column, value]) => value !== 0 || !isPlaceholder(row, column));
   return rows.map((row) => Object.fromEntries(figures(row)));
 }

@@ -2,7 +2,7 @@
 import {reportDownload} from '../api/activity';
 import {isConfidential} from '../api/confidentiality';
 import {correctionPage} from '../api/corrections';
-import {Ledger, Query, Row, Table, tableToDownload, workbookToDownload} from '../api/ledger';
+import {AnyTable, Cell, Exact, Ledger, Query, Row, Table, TableName, tableToDownload, UrlQuery, workbookToDownload} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
 import {certificateLink} from '../records/certificate_link';
@@ -30,14 +30,15 @@ export function nameOf(column: string): string {
 }
 
 /// Returns the explanations for a table's empty cells. Only a network with confidential values has any.
-export function missingIn(ledger: Ledger, name: string, {columns}: Table): Missing|undefined {
+export function missingIn(ledger: Ledger, name: string, {columns}: Table<Row<AnyTable>>): Missing|undefined {
   return isConfidential(ledger) ? missingDollars(name, columns) : undefined;
 }
 
 /// Returns the columns in which some row has a value other than zero, or an explanation from `missing`. Omits the
 /// column "key" if a column "number", "code" or "id" has the same information, and the columns of a duty that
 /// serve programs.
-export function shownColumns({columns}: Table, rows: Row[], missing: Missing|undefined): string[] {
+export function shownColumns(
+    {columns}: Table<Row<AnyTable>>, rows: Row<AnyTable>[], missing: Missing|undefined): string[] {
   // With plaintext values, no figure is proven, so the status beside each figure would add nothing.
   const nonEmpty = columns.filter((column) => missing || column === 'status' || !isStatusColumn(column))
                        .filter(
@@ -84,7 +85,7 @@ function textCell(text: string, column: string, {table, countries}: CellStyle): 
   return shown.length > shortTextMax ? h('span', {class: 'long'}, shown) : /\s/.test(shown) ? shown : whole(shown);
 }
 
-function cell(row: Row, column: string, style: CellStyle): Child {
+function cell(row: Row<AnyTable>, column: string, style: CellStyle): Child {
   const value = row[column];
   if (value === undefined) {
     const why = style.missing?.(row, column) || unreportedText(style.table, row, column);
@@ -100,17 +101,17 @@ function cell(row: Row, column: string, style: CellStyle): Child {
   return h('span', {class: origins.length > shortTextMax && 'long'}, origins);
 }
 
-export function tableOf(rows: Row[], columns: string[], style: CellStyle): HTMLElement {
+export function tableOf(rows: Row<AnyTable>[], columns: string[], style: CellStyle): HTMLElement {
   const isNumber = (column: string) => !flagColumns.includes(column) &&
       rows.some((row) => typeof row[column] === 'number' || style.missing?.(row, column));
-  const columnOf = (name: string): Column<Row> =>
+  const columnOf = (name: string): Column<Row<AnyTable>> =>
       ({label: capitalized(nameOf(name)), cell: (row) => cell(row, name, style), isNumber: isNumber(name)});
   return dataTable(columns.map(columnOf), rows);
 }
 
 /// Renders a participant's annual report: a card per section, and a signature line.
-export function yearbook(table: Table, officer: string, style: CellStyle): HTMLElement[] {
-  const parts = new Map<string, Row[]>();
+export function yearbook(table: Table<Row<AnyTable>>, officer: string, style: CellStyle): HTMLElement[] {
+  const parts = new Map<string, Row<AnyTable>[]>();
   for (const row of table.rows) {
     const name = participantName(String(row['participant']), String(row['name'] ?? row['participant']));
     const part = JSON.stringify([name, row['year'], row['section']]);
@@ -141,10 +142,10 @@ export async function saveCsv(fileName: string, rows: string[][]): Promise<void>
 
 /// Returns the headings and the cells of a table's CSV file. An unknown price is an empty cell, so that its column
 /// holds only numbers.
-export function csvRows(ledger: Ledger, name: string, table: Table): string[][] {
+export function csvRows(ledger: Ledger, name: string, table: Table<Row<AnyTable>>): string[][] {
   const rows = withoutPlaceholders(name, table.rows);
   const columns = shownColumns(table, rows, missingIn(ledger, name, table));
-  const text = (value: Row[string], column: string) =>
+  const text = (value: Cell, column: string) =>
       typeof value === 'number' && unitOf(column) ? csvAmount(value) : String(value ?? '');
   return [columns.map(nameOf), ...rows.map((row) => columns.map((column) => text(row[column], column)))];
 }
@@ -163,14 +164,15 @@ export function downloadButton(save: () => Promise<void>, label = translate('csv
 }
 
 /// Renders a button that downloads the certificates of a query as an Excel workbook, using the signed-in key.
-export function workbookButton(ledger: Ledger, name: 'certificates'|'parcels', query: Query): HTMLElement {
+export function workbookButton(ledger: Ledger, name: 'certificates'|'parcels', query: UrlQuery): HTMLElement {
   const type = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
   const save = async () => saveFile('certificates.xlsx', [await workbookToDownload(ledger, name, query)], type);
   return downloadButton(save, translate('table_workbook'));
 }
 
 /// Renders a button that downloads all rows of a query as CSV, using the signed-in key.
-export function csvButton(ledger: Ledger, name: string, query: Query = {}): HTMLElement {
+export function csvButton<T extends TableName, Q extends Query<T>>(
+    ledger: Ledger, name: T, query: Exact<T, Q>): HTMLElement {
   return downloadButton(
-      async () => saveCsv(`${name}.csv`, csvRows(ledger, name, await tableToDownload(ledger, name, query))));
+      async () => saveCsv(`${name}.csv`, csvRows(ledger, name, await tableToDownload<T, Q>(ledger, name, query))));
 }

@@ -1,7 +1,7 @@
 // The lists on a trader's page "My shipments".
 import {CompanyNames, Side} from '../api/company_names';
 import {correctionPage} from '../api/corrections';
-import {Ledger, Row} from '../api/ledger';
+import {Cells, Ledger, Row} from '../api/ledger';
 import {Application, Remark} from '../api/office';
 import {chipsIfAny} from '../concerns/chips';
 import {hasStop} from '../concerns/concern';
@@ -20,7 +20,7 @@ import {openStep} from '../ui/step';
 import {Column, dataTable} from '../ui/table';
 import {carats, count, day, TextKey, translate, translateCount} from '../words/words';
 
-import {awaitsConfirmation, currentState, Excerpt, needsChanges, Part} from './shipments';
+import {awaitsConfirmation, currentState, Excerpt, needsChanges, Part, Shipment} from './shipments';
 
 /// What the lists need besides their rows.
 export interface ListContext {
@@ -68,7 +68,7 @@ function listCard<Item>(
 
 /// Returns "From: Sample Gems NV, India". It omits the company if the node does not know its name.
 export function partnerText(
-    {companies, countries}: Pick<ListContext, 'companies'|'countries'>, shipment: Row, side: Side): string {
+    {companies, countries}: Pick<ListContext, 'companies'|'countries'>, shipment: Shipment, side: Side): string {
   const country = countries.get(String(shipment[side])) ?? String(shipment[side]);
   const company = companies.details(shipment, side)?.name;
   if (!company) return translate(side === 'exporter' ? 'my_from' : 'my_to', {country});
@@ -76,24 +76,26 @@ export function partnerText(
 }
 
 /// Without `partner`, each row names the side that is not the trader's.
-function shipmentColumn(context: ListContext, partner?: Side): Column<Row> {
-  const sideOf = (row: Row) => partner ?? (row['importer'] === context.ledger.key?.party ? 'exporter' : 'importer');
-  const cell = (row: Row) => [certificateLink(row['number']), h('small', {}, partnerText(context, row, sideOf(row)))];
+function shipmentColumn(context: ListContext, partner?: Side): Column<Shipment> {
+  const sideOf = (row: Shipment) =>
+      partner ?? (row['importer'] === context.ledger.key?.party ? 'exporter' : 'importer');
+  const cell =
+      (row: Shipment) => [certificateLink(row['number']), h('small', {}, partnerText(context, row, sideOf(row)))];
   return {label: translate('my_shipment'), cell, isUnlabelled: true};
 }
 
-function weightColumn(label: TextKey, column: string): Column<Row> {
+function weightColumn<Name extends string>(label: TextKey, column: Name): Column<Cells<Name>> {
   return {label: translate(label), cell: (row) => carats(row[column]), isNumber: true};
 }
 
-function sealsColumn(): Column<Row> {
-  const cell =
-      (row: Row) => [wholeWords(row['seals']), h('small', {}, translateCount('my_parcels', Number(row['parcels'])))];
+function sealsColumn(): Column<Row<'parcels'>> {
+  const cell = (row: Row<'parcels'>) =>
+      [wholeWords(row['seals']), h('small', {}, translateCount('my_parcels', Number(row['parcels'])))];
   return {label: translate('my_seals'), cell};
 }
 
 /// Renders a shipment's state, a link to its latest correction, and the discrepancy that the trader has reported.
-export function statusTags({ledger, discrepancies}: Pick<ListContext, 'ledger'|'discrepancies'>, row: Row): Child {
+export function statusTags({ledger, discrepancies}: Pick<ListContext, 'ledger'|'discrepancies'>, row: Shipment): Child {
   const state = currentState(ledger, row);
   const awaitsOffice = row['acknowledgement_at'] && (state === 'shipped' || state === 'arrived');
   const isReported = discrepancies.some(({number}) => number === row['number']);
@@ -105,7 +107,7 @@ export function statusTags({ledger, discrepancies}: Pick<ListContext, 'ledger'|'
           null);
 }
 
-function statusColumn(context: ListContext): Column<Row> {
+function statusColumn(context: ListContext): Column<Shipment> {
   return {
     label: translate('my_status'),
     cell: (row) => [statusTags(context, row), chipsIfAny(context.assessments(String(row['number'])))]
@@ -117,15 +119,15 @@ function actionColumn<Item>(cell: (row: Item) => Child): Column<Item> {
   return {label, header: h('span', {class: 'sr'}, label), cell, isNumber: true, isUnlabelled: true};
 }
 
-const reportLink = ({number}: Row, text: TextKey) => link(`/my/${number}`, translate(text));
+const reportLink = ({number}: Shipment, text: TextKey) => link(`/my/${number}`, translate(text));
 
-export function receiptLink({number}: Row, style?: string): HTMLElement {
+export function receiptLink({number}: Shipment, style?: string): HTMLElement {
   return h('a', {href: `/paper/${number}?receipt`, class: style}, icon('download'), translate('my_download_receipt'));
 }
 
-export function toConfirmList(context: ListContext, rows: Row[]): Child {
+export function toConfirmList(context: ListContext, rows: Row<'parcels'>[]): Child {
   const first = rows.find((row) => !hasStop(context.assessments(String(row['number']))));
-  const confirm = (row: Row) =>
+  const confirm = (row: Shipment) =>
       h('a', {href: `/my/${row['number']}`, class: row === first ? 'btn primary' : 'btn'}, translate('my_confirm'));
   const columns = [
     shipmentColumn(context, 'exporter'), weightColumn('my_declared', 'weight_centicarats'), sealsColumn(),
@@ -134,9 +136,10 @@ export function toConfirmList(context: ListContext, rows: Row[]): Child {
   return listCard('to-confirm', 'my_to_confirm', columns, rows, rows.length);
 }
 
-export function incomingList(context: ListContext, rows: Row[]): Child {
-  const action = (row: Row) => row['acknowledgement_at'] ? reportLink(row, 'my_view_report') :
-                                                           link(`/certificate/${row['number']}`, translate('my_track'));
+export function incomingList(context: ListContext, rows: Row<'parcels'>[]): Child {
+  const action = (row: Shipment) => row['acknowledgement_at'] ?
+      reportLink(row, 'my_view_report') :
+      link(`/certificate/${row['number']}`, translate('my_track'));
   const columns = [
     shipmentColumn(context, 'exporter'), weightColumn('my_declared', 'weight_centicarats'), sealsColumn(),
     statusColumn(context), actionColumn(action)
@@ -147,14 +150,14 @@ export function incomingList(context: ListContext, rows: Row[]): Child {
 export function receivedList(context: ListContext, {rows, total}: Excerpt): Child {
   const columns = [
     shipmentColumn(context, 'exporter'), weightColumn('my_weighed', 'received_centicarats'),
-    {label: translate('my_confirmed_on'), cell: (row: Row) => day(row['received'])}, statusColumn(context),
-    actionColumn((row: Row) => h('div', {class: 'links'}, receiptLink(row), reportLink(row, 'my_view_figures')))
+    {label: translate('my_confirmed_on'), cell: (row: Shipment) => day(row['received'])}, statusColumn(context),
+    actionColumn((row: Shipment) => h('div', {class: 'links'}, receiptLink(row), reportLink(row, 'my_view_figures')))
   ];
   const empty = emptyState(translate('my_received_empty'));
   return listCard('received', 'my_received', columns, rows, total, empty);
 }
 
-function plainColumns(context: ListContext, partner?: Side): Column<Row>[] {
+function plainColumns(context: ListContext, partner?: Side): Column<Shipment>[] {
   return [
     shipmentColumn(context, partner), weightColumn('my_declared', 'weight_centicarats'),
     {label: translate('my_issued_on'), cell: (row) => day(row['issue_date'] ?? row['issued'])}, statusColumn(context),
@@ -163,10 +166,11 @@ function plainColumns(context: ListContext, partner?: Side): Column<Row>[] {
 }
 
 /// Renders the results of a search, which can be imports and exports in any state.
-export function matchesTable(context: ListContext, rows: Row[], referencesOf: (row: Row) => string[]): HTMLElement {
+export function matchesTable(
+    context: ListContext, rows: Shipment[], referencesOf: (row: Shipment) => string[]): HTMLElement {
   const shipment = shipmentColumn(context);
-  const cell = (row: Row) => [shipment.cell(row), referencesOf(row).map((text) => h('small', {}, text))];
-  const action = (row: Row) => {
+  const cell = (row: Shipment) => [shipment.cell(row), referencesOf(row).map((text) => h('small', {}, text))];
+  const action = (row: Shipment) => {
     if (row['importer'] !== context.ledger.key?.party) return '';
     return row['received'] ? receiptLink(row) : awaitsConfirmation(row) ? reportLink(row, 'my_confirm') : '';
   };
@@ -174,7 +178,7 @@ export function matchesTable(context: ListContext, rows: Row[], referencesOf: (r
 }
 
 /// Lists those of `rows` for which the node reports a stop, and says so if the stock has more lots under embargo.
-export function stoppedList(context: ListContext, rows: Row[], hasMoreEmbargoed: boolean): Child {
+export function stoppedList(context: ListContext, rows: Shipment[], hasMoreEmbargoed: boolean): Child {
   const stopped = rows.filter((row) => hasStop(context.assessments(String(row['number']))));
   return [
     hasMoreEmbargoed ?
@@ -226,13 +230,13 @@ export function applicationList({countries}: ListContext, all: Application[], st
   return listCard('applications', 'my_applications', columns, shown, all.length, empty);
 }
 
-export function purchaseList({ledger}: ListContext, notes: Row[]): Child {
-  const sign = ({id}: Row) => {
+export function purchaseList({ledger}: ListContext, notes: Row<'trade_notes'>[]): Child {
+  const sign = ({id}: Row<'trade_notes'>) => {
     const presets = {values: {id: String(id)}, hidden: ['id']};
     const click = () => void startEvent(ledger, openStep(), 'purchase.sign', presets, redraw);
     return h('button', {type: 'button', 'data-event': 'purchase.sign', click}, translate('do_purchase_sign'));
   };
-  const columns: Column<Row>[] = [
+  const columns: Column<Row<'trade_notes'>>[] = [
     {label: translate('my_purchase'), cell: ({id}) => h('b', {}, id), isUnlabelled: true},
     weightColumn('my_weight', 'weight_centicarats'),
     {label: translate('my_recorded_on'), cell: ({noted}) => day(noted)}, actionColumn(sign)

@@ -1,5 +1,5 @@
 // Verifies a printed import receipt for a reader such as a bank. No result tells the reader what to do with goods.
-import {Ledger, Row} from '../api/ledger';
+import {ColumnName, Ledger, Row} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {prove} from '../api/proofs';
 import {loadCheck} from '../checking/border_check';
@@ -42,7 +42,7 @@ async function acceptedConfirmation(ledger: Ledger, code: ReceiptCode): Promise<
 }
 
 /// Returns the reasons why a confirmed import may not be what the reader expects. `checked` is a row of /v1/check.
-function reservations(checked: Row, assessment: Assessment): TextKey[] {
+function reservations(checked: Row<'check'>, assessment: Assessment): TextKey[] {
   const all: [unknown, TextKey][] = [
     [checked['receipt_outdated'], 'receipt_is_outdated'],
     [checked['receipt'] === 'short', 'receipt_is_short'],
@@ -55,7 +55,7 @@ function reservations(checked: Row, assessment: Assessment): TextKey[] {
 }
 
 /// Returns facts that the reader should know, but that do not weaken the receipt.
-function notes(checked: Row): TextKey[] {
+function notes(checked: Row<'check'>): TextKey[] {
   const all: [unknown, TextKey][] = [
     [checked['vouched_by'] === 'importer_only', 'vouch_importer_only'],
     [checked['receipt_dispute'] === 'closed', 'receipt_dispute_closed'],
@@ -66,10 +66,10 @@ function notes(checked: Row): TextKey[] {
 
 /// Renders the verdict on a receipt that stands. The code's name, if it has one, must have been verified.
 function confirmation(
-    checked: Row, assessment: Assessment, code: ReceiptCode, countries: Map<string, string>): HTMLElement {
+    checked: Row<'check'>, assessment: Assessment, code: ReceiptCode, countries: Map<string, string>): HTMLElement {
   const doubts = reservations(checked, assessment);
   const name = code.importer?.name;
-  const weight = (column: string) => checked[column] === undefined ? '' : carats(checked[column]);
+  const weight = (column: ColumnName<'check'>) => checked[column] === undefined ? '' : carats(checked[column]);
   const isAsDeclared = checked['weight_centicarats'] === checked['received_centicarats'];
   const details = facts([
     [translate('paper_importer'), name && h('bdi', {}, name)],

@@ -34,7 +34,7 @@ export async function receiptToken(ledger: Ledger, number: string): Promise<stri
   const history = await unlessRefused(ledger.query('certificates_history', {key: number, order: 'entry'}), []);
   const firstReceipt = history.find(({event}) => String(event).startsWith('receipt.'));
   if (!firstReceipt) return undefined;
-  const [{weight_centicarats: weight} = {} as Row] = await ledger.query('certificates', {number});
+  const [{weight_centicarats: weight} = {} as Row<'certificates'>] = await ledger.query('certificates', {number});
   const latestCorrection = history.filter(({correction}) => correction).slice(-1);
   const ids = [history[0], firstReceipt, ...latestCorrection].map((line) => fromHex(String(line?.['envelope_id'])));
   return toHex(tagged('kimberlite/v1/receipt-token', ...ids, utf8(`${number} ${weight}`)).subarray(0, tokenBytes));
@@ -42,7 +42,8 @@ export async function receiptToken(ledger: Ledger, number: string): Promise<stri
 
 /// Returns true if `key`, a key record, was approved for the certificate's importing trader under this name. A key that
 /// has been revoked since still counts, because it proves the name and signs nothing here.
-export function isImportersName({name, salt}: RegisteredName, key: Fields|undefined, certificate: Row): boolean {
+export function isImportersName(
+    {name, salt}: RegisteredName, key: Fields|undefined, certificate: Row<'certificates'|'check'>): boolean {
   const digest = companyNameDigest(fromHex(salt), name);
   return key?.['kind'] === 'trader' && !key['awaits_approval'] && key['party'] === certificate['importer'] &&
       key['holder'] === certificate['importer_trader'] && key['private_digest'] === digest;
@@ -50,7 +51,8 @@ export function isImportersName({name, salt}: RegisteredName, key: Fields|undefi
 
 /// Returns a name of the importing trader that a reader can verify, preferring the one on the certificate. Returns
 /// undefined if this node knows none, or if an officer has amended the name to one that was never registered.
-export async function registeredImporter(ledger: Ledger, certificate: Row): Promise<RegisteredName|undefined> {
+export async function registeredImporter(
+    ledger: Ledger, certificate: Row<'certificates'>): Promise<RegisteredName|undefined> {
   if (!isOwnOfficer(ledger) && !isOwnTrader(ledger)) return undefined;
   const company = (await optional(companies(ledger), undefined))
                       ?.companies.find(({trader}) => trader === certificate['importer_trader']);

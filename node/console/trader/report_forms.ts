@@ -2,13 +2,14 @@
 // disputes the office's receipt.
 import {SavedInput} from '../account/saved_input';
 import {isConfidential} from '../api/confidentiality';
-import {Ledger, Row} from '../api/ledger';
+import {Ledger} from '../api/ledger';
 import {addRemark, Remark} from '../api/office';
 import {plainAmount, plainCount} from '../formats/values';
 import {hasDetailedFindings} from '../forms/receipts';
 import {fieldErrorOf} from '../forms/refusals';
 import {Fields, hundredths} from '../proof/wire';
 import {acknowledgementIn, comparison, Measured} from '../records/comparison';
+import {Certificate} from '../records/origins';
 import {reviewEvent} from '../signing/event_review';
 import {Child, h} from '../ui/dom';
 import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields';
@@ -21,7 +22,7 @@ import {awaitsConfirmation} from './shipments';
 
 export interface Shipment {
   ledger: Ledger;
-  certificate: Row;  ///< a row of the table `certificates`, with its `seals` as text
+  certificate: Certificate;  ///< a row of the table `certificates`, with its `seals` as text
   byOffice: Measured|undefined;
   declaredValue: string;  ///< a sentence with the amount, or with the participants that know it
   takesRemarks: boolean;  ///< true if this node keeps the records of the trader's own office
@@ -61,7 +62,7 @@ class Findings {
   constructor(private readonly shipment: Shipment) {
     const {certificate} = shipment;
     const {seals, parcels} = certificate;
-    const earlier = acknowledgementIn(certificate);
+    const earlier = acknowledgementIn(certificate, 'acknowledgement_');
     const weightHint =
         earlier ? translate('my_weight_earlier', {weight: carats(earlier.centicarats)}) : translate('my_weight_hint');
     this.parcels.value = String(earlier?.parcels ?? '');
@@ -113,7 +114,7 @@ class Findings {
   }
 }
 
-function finish(address: string, notice: TextKey, {number}: Row): void {
+function finish(address: string, notice: TextKey, {number}: Certificate): void {
   navigate(address);
   showNotice(translate(notice, {number: String(number)}));
 }

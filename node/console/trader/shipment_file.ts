@@ -1,6 +1,6 @@
 // Downloads a trader's shipments as a CSV file.
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
-import {Ledger, Row} from '../api/ledger';
+import {ColumnName, Ledger, Row} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {originsIn, originsText, territoryName} from '../records/origins';
 import {csvAmount, nameOf, saveCsv} from '../tables/table_view';
@@ -9,13 +9,14 @@ import {capitalized, translate, translateName} from '../words/words';
 import {allMatches, loadReferences, referenceTexts, ShipmentSearch} from './shipment_search';
 import {currentState} from './shipments';
 
-type FileColumn = [heading: string, cell: (row: Row, companies: CompanyNames) => string];
+type FileColumn = [heading: string, cell: (row: Row<'parcels'>, companies: CompanyNames) => string];
 
 /// Every file has the same columns, so that a trader's own spreadsheets can rely on them.
 function fileColumns({ledger, countries, references}: ShipmentSearch): FileColumn[] {
   const country = (code: unknown) => territoryName(String(code), countries);
   const date = (time: unknown) => String(time ?? '').slice(0, 10);
-  const amount = (column: string) => (row: Row) => csvAmount(Number(row[column]) || undefined);
+  const amount = (column: ColumnName<'parcels'>) => (row: Row<'parcels'>) =>
+      csvAmount(Number(row[column]) || undefined);
   return [
     [translate('field_number'), (row) => String(row['number'])],
     [translate('my_status'), (row) => capitalized(translateName(currentState(ledger, row)))],

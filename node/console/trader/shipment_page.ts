@@ -3,7 +3,7 @@
 import {SavedInput} from '../account/saved_input';
 import {loadCompanyNames} from '../api/company_names';
 import {formerImporters} from '../api/confidentiality';
-import {Ledger, Row} from '../api/ledger';
+import {Cell, Ledger, Row} from '../api/ledger';
 import {isOwnTrader, Remark, remarks} from '../api/office';
 import {optional} from '../api/optional_data';
 import {localizedNames} from '../api/participant_names';
@@ -42,10 +42,10 @@ function availableForms({certificate, takesRemarks}: Shipment, events: string[])
   return all.filter(([isAvailable]) => isAvailable).map(([, form]) => form);
 }
 
-const formAddress = ({number}: Row, form: string) => `/my/${number}?form=${form}`;
+const formAddress = ({number}: Row<'certificates'>, form: string) => `/my/${number}?form=${form}`;
 
 /// Renders something that the trader wrote, with the office's response if one is expected.
-function message(title: TextKey, at: Row[string], text: Row[string], outcome?: {response: Row[string]}): HTMLElement {
+function message(title: TextKey, at: Cell, text: Cell, outcome?: {response: Cell}): HTMLElement {
   const response = outcome?.response;
   const status =
       response === undefined ? tag('waiting', translate('my_awaits_response')) : tag('done', translate('my_answered'));
@@ -57,7 +57,7 @@ function message(title: TextKey, at: Row[string], text: Row[string], outcome?: {
           null);
 }
 
-function messagesCard(certificate: Row, written: Remark[]): Child {
+function messagesCard(certificate: Row<'certificates'>, written: Remark[]): Child {
   const {dispute_at: disputed, dispute_cause: cause, dispute_decision: decision} = certificate;
   const items = written.map(
       ({kind, at, text, response}) =>
@@ -66,7 +66,7 @@ function messagesCard(certificate: Row, written: Remark[]): Child {
   return items.length > 0 ? card(translate('my_messages'), h('ul', {class: 'list'}, items)) : null;
 }
 
-function discrepancyOffer(certificate: Row): HTMLElement {
+function discrepancyOffer(certificate: Row<'certificates'>): HTMLElement {
   return h(
       'section', {class: 'card pad'}, h('h2', {}, translate('my_wrong_title')),
       h('p', {class: 'soft'}, translate('my_wrong_text')),
@@ -74,8 +74,9 @@ function discrepancyOffer(certificate: Row): HTMLElement {
 }
 
 function declaredValueText(
-    {value_cents: cents, exporter, importer}: Row, former: string[], countries: Map<string, string>): string {
-  const nameOf = (code: Row[string]) => countries.get(String(code)) ?? String(code);
+    {value_cents: cents, exporter, importer}: Row<'certificates'>, former: string[],
+    countries: Map<string, string>): string {
+  const nameOf = (code: Cell) => countries.get(String(code)) ?? String(code);
   const known = confidentialText(undefined, nameOf(exporter), nameOf(importer));
   const value = cents === undefined ? withFormerImporters(known, former.map(nameOf), nameOf(importer)) : dollars(cents);
   return translate('my_declared_value', {value});

@@ -2,7 +2,7 @@
 // a node with a public log would otherwise return everyone's certificates.
 import {certificateReferences} from '../api/attachments';
 import {forEachConcurrently} from '../api/batches';
-import {Ledger, Query, Row, tableToDownload} from '../api/ledger';
+import {Cells, Ledger, Query, Row, tableToDownload} from '../api/ledger';
 import {isOwnTrader} from '../api/office';
 import {optional} from '../api/optional_data';
 import {searchKey} from '../frame/search';
@@ -30,12 +30,12 @@ export async function loadReferences(ledger: Ledger): Promise<References> {
 }
 
 /// Returns the references of a shipment, such as "Invoice number: 2027/14".
-export function referenceTexts(references: References, {number}: Row): string[] {
+export function referenceTexts(references: References, {number}: Cells<'number'>): string[] {
   return (references[String(number)] ?? []).map(({kind, text}) => `${translate(`reference_${kind}`)}: ${text}`);
 }
 
 /// Returns the queries of the view `parcels` that together find all matches other than references.
-function queriesFor({ledger, text, countries}: ShipmentSearch): Query[] {
+function queriesFor({ledger, text, countries}: ShipmentSearch): Query<'parcels'>[] {
   const [imports, exports] = [shipmentsAs(ledger, 'importer'), shipmentsAs(ledger, 'exporter')];
   if (text === '') return [imports, exports];
   const key = searchKey(text);
@@ -56,17 +56,17 @@ function referencedNumbers({text, references}: ShipmentSearch): string[] {
   return Object.keys(references).filter(matches).sort().reverse();
 }
 
-function distinctNewestFirst(rows: Row[]): Row[] {
+function distinctNewestFirst(rows: Row<'parcels'>[]): Row<'parcels'>[] {
   return [...new Map(rows.map((row) => [row['number'], row])).values()].sort(
       (one, other) => newestFirst(one, other) || String(other['number']).localeCompare(String(one['number'])));
 }
 
 /// Returns the newest matches, and whether there may be more. Throws Refusal.
-export async function newestMatches(search: ShipmentSearch): Promise<{rows: Row[], more: boolean}> {
+export async function newestMatches(search: ShipmentSearch): Promise<{rows: Row<'parcels'>[], more: boolean}> {
   const {ledger} = search;
   const numbers = referencedNumbers(search);
   const referenced = numbers.slice(0, shownMatchesMax).map((number) => ({...shipmentsAs(ledger, 'exporter'), number}));
-  const found: Row[] = [];
+  const found: Row<'parcels'>[] = [];
   await forEachConcurrently([...queriesFor(search), ...referenced], async (query) => {
     found.push(...await ledger.query('parcels', {...query, order: '-issued', limit: shownMatchesMax + 1}));
   });
@@ -75,8 +75,8 @@ export async function newestMatches(search: ShipmentSearch): Promise<{rows: Row[
 }
 
 /// Returns all matches, newest first, for a download. Throws Refusal.
-export async function allMatches(search: ShipmentSearch): Promise<Row[]> {
-  const load = async (query: Query) => (await tableToDownload(search.ledger, 'parcels', query)).rows;
+export async function allMatches(search: ShipmentSearch): Promise<Row<'parcels'>[]> {
+  const load = async (query: Query<'parcels'>) => (await tableToDownload(search.ledger, 'parcels', query)).rows;
   const numbers = new Set(referencedNumbers(search));
   const exports = numbers.size > 0 ? await load(shipmentsAs(search.ledger, 'exporter')) : [];
   const parts = [exports.filter(({number}) => numbers.has(String(number)))];

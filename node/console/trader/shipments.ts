@@ -1,7 +1,8 @@
 // Loads a trader's shipments, applications and purchases, counts what the trader has to do, and polls for changes.
 import {forEachConcurrently} from '../api/batches';
 import {OpenState, openStates} from '../api/bounded_queries';
-import {Ledger, Query, responseRowsMax, Row, unlessRefused, wasBehind} from '../api/ledger';
+import {Side} from '../api/company_names';
+import {ColumnName, Ledger, Order, Query, responseRowsMax, Row, unlessRefused, wasBehind} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {Application, applications, isOwnTrader, Remark, remarks} from '../api/office';
 import {optional} from '../api/optional_data';
@@ -15,13 +16,15 @@ const anyTime = '1970';
 /// The states in which the goods will never reach the importer under this certificate.
 const endedStates = ['voided', 'expired', 'replaced', 'returned', 'forfeited', 'closed_by_review'];
 
-export function awaitsConfirmation(shipment: Row): boolean {
+export type Shipment = Row<'certificates'|'parcels'>;
+
+export function awaitsConfirmation(shipment: Shipment): boolean {
   return deliverableStates.some((state) => state === shipment['state']) && !shipment['acknowledgement_at'];
 }
 
 /// Returns the shipment's state. An unshipped certificate is "expired" after its expiry date, even if no office has
 /// recorded that yet.
-export function currentState({status}: Ledger, {state, expiry_date: expiry}: Row): string {
+export function currentState({status}: Ledger, {state, expiry_date: expiry}: Shipment): string {
   const isUnshipped = state === 'issued' || state === 'pending_coapproval';
   return isUnshipped && String(expiry) < status.ledger_time.slice(0, 10) ? 'expired' : String(state);
 }
@@ -47,45 +50,48 @@ export interface Part {
 
 /// That part's rows, and the length of the whole list.
 export interface Excerpt {
-  rows: Row[];
+  rows: Row<'parcels'>[];
   total: number;
 }
 
 /// The shipments are rows of the view `parcels`, newest first.
 export interface TraderWork {
-  toConfirm: Row[];
-  incoming: Row[];
+  toConfirm: Row<'parcels'>[];
+  incoming: Row<'parcels'>[];
   received: Excerpt;
   sent: Excerpt;
   ended: Excerpt;
-  toAssess: Row[];                  ///< the shipments that can have a stop, whichever part of its list is shown
+  toAssess: Shipment[];             ///< the shipments that can have a stop, whichever part of its list is shown
   hasMoreEmbargoed: boolean;        ///< true if `toAssess` lacks some lots whose origin is under embargo
-  purchases: Row[];                 ///< the purchase notes that await the trader's signature
+  purchases: Row<'trade_notes'>[];  ///< the purchase notes that await the trader's signature
   office: OfficeRecords|undefined;  ///< undefined if this node has no such records, or failed to return them
   officeFailure: unknown;           ///< the error in the latter case
 }
 
 /// Returns the conditions that select the shipments that have the signed-in trader on this side.
-export function shipmentsAs({key}: Ledger, side: 'exporter'|'importer'): Query {
+export function shipmentsAs({key}: Ledger, side: Side): Partial<Record<Side|`${Side}_trader`, string>> {
   return {[side]: key?.party ?? '', [`${side}_trader`]: key?.holder ?? ''};
 }
 
-export const newestFirst = (one: Row, other: Row) => String(other['issued']).localeCompare(String(one['issued']));
+export const newestFirst = (one: Shipment, other: Shipment) =>
+    String(other['issued']).localeCompare(String(one['issued']));
 
-async function importsIn(ledger: Ledger, states: OpenState[]): Promise<Row[]> {
+async function importsIn(ledger: Ledger, states: OpenState[]): Promise<Row<'parcels'>[]> {
   const load = (state: OpenState) =>
       ledger.query('parcels', {...shipmentsAs(ledger, 'importer'), state, order: '-issued'});
   return (await Promise.all(states.map(load))).flat().sort(newestFirst);
 }
 
-async function excerptOf(ledger: Ledger, conditions: Query, order: string, part: Part): Promise<Excerpt> {
+async function excerptOf(
+    ledger: Ledger, conditions: Query<'parcels'>, order: Order<ColumnName<'parcels'>>, part: Part): Promise<Excerpt> {
   const [rows, sums] =
       await Promise.all([ledger.query('parcels', {...conditions, order, ...part}), ledger.sums('parcels', conditions)]);
   return {rows, total: Number(sums['rows'])};
 }
 
 /// Returns the imports that are not yet received, with a part of those that never will be.
-async function unreceivedImports(ledger: Ledger, {offset, limit}: Part): Promise<{open: Row[], ended: Excerpt}> {
+async function unreceivedImports(
+    ledger: Ledger, {offset, limit}: Part): Promise<{open: Row<'parcels'>[], ended: Excerpt}> {
   const own = shipmentsAs(ledger, 'importer');
   const counts = new Map(
       (await ledger.query('parcels', {...own, sums: 'state'})).map((row) => [row['state'], Number(row['rows'])]));
@@ -102,14 +108,15 @@ async function unreceivedImports(ledger: Ledger, {offset, limit}: Part): Promise
 }
 
 /// The conditions that select the certificates that were contested, reported as a duplicate, or presented twice.
-const troubleMarks: Query[] = [{'contest_at.from': anyTime}, {'second_papers.from': 1}, {presented_twice: 1}];
+const troubleMarks: Query<'certificates'>[] =
+    [{'contest_at.from': anyTime}, {'second_papers.from': 1}, {presented_twice: 1}];
 
 /// Returns the shipments with such a mark. They are rows of `certificates`, because `parcels` lacks these columns.
-async function markedShipments(ledger: Ledger): Promise<Row[]> {
+async function markedShipments(ledger: Ledger): Promise<Shipment[]> {
   const sides = [shipmentsAs(ledger, 'importer'), shipmentsAs(ledger, 'exporter')];
-  const load = (mark: Query) => Promise.all(
+  const load = (mark: Query<'certificates'>) => Promise.all(
       sides.map((side) => ledger.query('certificates', {...side, ...mark, order: '-issued', limit: responseRowsMax})));
-  const rows: Row[] = [];
+  const rows: Shipment[] = [];
   // One mark at a time, because the node runs only a few queries at once.
   for (const mark of troubleMarks) rows.push(...(await load(mark)).flat());
   return rows;
@@ -119,7 +126,7 @@ async function markedShipments(ledger: Ledger): Promise<Row[]> {
 const embargoedLotsMax = 20;
 
 /// Returns the newest imports in the trader's stock that have an origin under embargo.
-async function embargoedImports(ledger: Ledger): Promise<{rows: Row[], more: boolean}> {
+async function embargoedImports(ledger: Ledger): Promise<{rows: Row<'parcels'>[], more: boolean}> {
   const embargoes = await ledger.query('measures', {kind: 'embargo_origin'});
   const inForce = embargoes.filter(({from, to}) => (!from || ledger.hasPassed(from)) && !ledger.hasPassed(to));
   const own = {participant: ledger.key?.party ?? '', owner: ledger.key?.holder ?? ''};
@@ -130,14 +137,14 @@ async function embargoedImports(ledger: Ledger): Promise<{rows: Row[], more: boo
     for (const {source} of lots.rows) sources.add(String(source));
     more ||= lots.more;
   });
-  const rows: Row[] = [];
+  const rows: Row<'parcels'>[] = [];
   await forEachConcurrently([...sources], async (number) => {
     rows.push(...await ledger.query('parcels', {number}));
   });
   return {rows: rows.sort((one, other) => String(one['number']).localeCompare(String(other['number']))), more};
 }
 
-async function openExports(ledger: Ledger): Promise<Row[]> {
+async function openExports(ledger: Ledger): Promise<Row<'parcels'>[]> {
   const own = shipmentsAs(ledger, 'exporter');
   const states = (await ledger.query('parcels', {...own, sums: 'state'})).map(({state}) => state);
   const load = (state: OpenState) => ledger.query('parcels', {...own, state, order: '-issued', limit: responseRowsMax});
@@ -145,7 +152,7 @@ async function openExports(ledger: Ledger): Promise<Row[]> {
 }
 
 /// No condition selects an unset column, but such rows sort last. This therefore skips as many notes as are signed.
-async function unsignedPurchases(ledger: Ledger): Promise<Row[]> {
+async function unsignedPurchases(ledger: Ledger): Promise<Row<'trade_notes'>[]> {
   const own = {participant: ledger.key?.party ?? '', holder: ledger.key?.holder ?? '', kind: 'purchase'};
   const {rows: offset = 0} = await ledger.sums('trade_notes', {...own, 'signed.from': anyTime});
   const notes = await ledger.query('trade_notes', {...own, order: 'signed', offset, limit: responseRowsMax});
