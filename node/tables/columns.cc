@@ -236,8 +236,8 @@ Result<void> explain_empty_result(Database& database, const std::string& table, 
                                   const Condition& condition) {
   const bool checks_membership = column.value_kind == ValueKind::kParties && condition.kind == Condition::Kind::kEquals;
   // Finding the column's type means fetching a row, which can require computing the whole view. It is therefore done
-  // only for range conditions.
-  const bool is_range = condition.kind != Condition::Kind::kEquals;
+  // only for range conditions, and not for `period`, which is always text.
+  const bool is_range = condition.kind != Condition::Kind::kEquals && column.name != "period";
   const bool checks_type =
       is_range && column.value_kind == ValueKind::kTexts && !column.typed && !is_number(condition.value);
   if ((!checks_membership && !checks_type) || condition.value == kAll) return {};

@@ -284,11 +284,14 @@ bool selects_concerned(const Query& query, const Condition& condition) {
 
 /// Matches the subjects that contain the participant's code, and the certificates that it imports: either side can
 /// correct a certificate, but the number names only the exporter.
+///
+/// The first of the two tests follows from the second. It has no subquery, so SQLite applies it inside each indicator,
+/// which then skips the other participants.
 Comparison compare_concerned(const Condition& condition, std::size_t parameter) {
-  return {
-      absl::StrCat("(instr('-' || replace(subject, '/', '-') || '-', '-' || ?", parameter,
-                   " || '-') OR (SELECT importer FROM certificates WHERE key = anomalies.subject) = ?", parameter, ")"),
-      condition.value};
+  const auto is_named = absl::StrCat("instr('-' || replace(subject, '/', '-') || '-', '-' || ?", parameter, " || '-')");
+  return {absl::StrCat("(", is_named, " OR instr(subject, '-')) AND (", is_named,
+                       " OR (SELECT importer FROM certificates WHERE key = anomalies.subject) = ?", parameter, ")"),
+          condition.value};
 }
 
 /// Returns true for the condition that limits `parcels` to the certificates that a search finds.

@@ -107,6 +107,8 @@ FROM (VALUES
 -- - `missing_carats` is the weight that was declared but not received.
 -- - `first_number` and `last_number` are certificate numbers, such as the ends of a gap or of a round trip. For an
 --   anomaly about one correction or added lot, `first_number` is its id.
+--
+-- SQLite applies a condition without a subquery inside each indicator. With CROSS JOIN, it also stops at a page's end.
 CREATE VIEW anomalies AS
 SELECT indicator, subject, period, quantity, value, detail,
        CASE WHEN quantity = 'report_days_late' THEN 'ask'  -- The thresholds of A26 count missing reports.
@@ -116,11 +118,7 @@ SELECT indicator, subject, period, quantity, value, detail,
 FROM (
   SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL AS sample_size,
          NULL AS missing_carats, NULL AS first_number, NULL AS last_number
-  FROM a01
-  UNION ALL
-  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a02
-  UNION ALL
-  SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a03
+  FROM (SELECT * FROM a01 UNION ALL SELECT * FROM a02 UNION ALL SELECT * FROM a03)
   UNION ALL
   SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a04
   UNION ALL
@@ -162,13 +160,8 @@ FROM (
   UNION ALL
   SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a28
   UNION ALL
-  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a29
-  UNION ALL
-  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a30
-  UNION ALL
-  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a31
-  UNION ALL
-  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL FROM a32
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, NULL, NULL
+  FROM (SELECT * FROM a29 UNION ALL SELECT * FROM a30 UNION ALL SELECT * FROM a31 UNION ALL SELECT * FROM a32)
   UNION ALL
   SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a33
   UNION ALL
@@ -182,11 +175,8 @@ FROM (
   UNION ALL
   SELECT indicator, subject, period, quantity, value, detail, observed, NULL, sample_size, NULL, NULL, NULL FROM a38
   UNION ALL
-  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a39
-  UNION ALL
-  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a40
-  UNION ALL
-  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a41
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL
+  FROM (SELECT * FROM a39 UNION ALL SELECT * FROM a40 UNION ALL SELECT * FROM a41)
   UNION ALL
   SELECT indicator, subject, period, quantity, value, detail, observed, baseline, NULL, NULL, NULL, NULL FROM a42
   UNION ALL
@@ -197,4 +187,4 @@ FROM (
   SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a45
   UNION ALL
   SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a46
-) JOIN indicators USING (indicator);
+) CROSS JOIN indicators USING (indicator);
