@@ -62,20 +62,19 @@ FROM odd_arrivals WHERE (certificates >= 20 AND short * 50 >= certificates) OR m
 -- A18: goods of an origin that this exporter has not sent to this importer for two years. The indicator needs two years
 -- of the exporter's history on the ledger. For mixed goods, the value is the weight of the whole certificate.
 CREATE VIEW a18 AS
-SELECT 'A18' AS indicator, exporter || '/' || importer AS subject, export_quarter AS period,
-       'new_origin_carats' AS quantity,
-       printf('%.2f', weight_centicarats / 100.0) AS value, new_origin || ' on ' || number AS detail,
-       number AS first_number
+SELECT 'A18' AS indicator, o.exporter || '/' || o.importer AS subject, export_quarter AS period,
+       'new_origin_carats' AS quantity, printf('%.2f', weight_centicarats / 100.0) AS value,
+       new_origin || ' on ' || c.key AS detail, c.key AS first_number
 FROM (
   SELECT (SELECT c.key FROM certificates c INDEXED BY certificates_by_state
           WHERE c.state IN (SELECT DISTINCT kind FROM sums WHERE what = 'issued' AND kind <> 'replaced')
             AND c.exporter = o.exporter AND c.importer = o.importer AND c.shipped = o.first
             AND EXISTS (SELECT 1 FROM odd_origin s WHERE s.number = c.key AND s.origin = o.origin)
-          ORDER BY c.key LIMIT 1) AS number, o.origin AS new_origin
+          ORDER BY c.key LIMIT 1) AS number, o.origin AS new_origin, exporter, importer
   FROM (SELECT *, lag(last) OVER (PARTITION BY exporter, importer, origin ORDER BY year) AS before FROM odd_origins) o
   WHERE (SELECT min(first) FROM odd_origins) < date(first, '-2 years') AND (before IS NULL OR before < date(first, '-2 years'))
     AND NOT EXISTS (SELECT 1 FROM partial_coverage WHERE code = exporter AND connected >= date(first, '-2 years'))
-) JOIN certificates USING (number);
+) o CROSS JOIN certificates c ON c.key = o.number;
 
 -- A19: trade between two participants that a few pairs of traders dominate. It is measured as the sum of the squares of
 -- the pairs' shares (Herfindahl index).
@@ -90,21 +89,34 @@ FROM (
 )
 WHERE certificates >= 20 AND hhi >= 0.25;
 
--- A20: carats that return to their exporter within 90 days, through one or more other participants. Allocated sources
--- do not show where stones went, so the search stops at them.
+-- A20: carats that return to their exporter within 90 days, on a route of at most five certificates. Allocated sources
+-- do not show where stones went, so the search stops at them. A pair of certificates has one row, with the carats of the
+-- route that carries the most.
+--
+-- The search is breadth-first, because the number of routes is the product of the numbers of sources. SQLite cannot group
+-- the rows of a recursion, so each leg is one row, whose JSON object `reached` maps certificates to carats. The search
+-- runs for each row of `odd_returns`, so that conditions on the subject and the period apply before it.
 CREATE VIEW a20 AS
-WITH RECURSIVE back(number, home, quarter, at, source, centicarats, legs) AS (
-  SELECT e.number, e.importer, e.quarter, e.at, d.source, d.centicarats, 2
-  FROM exports e CROSS JOIN draws d ON d.number = e.number
-  WHERE e.number IN (SELECT number FROM odd_returns) AND e.exporter <> e.importer
-  UNION ALL
-  SELECT b.number, b.home, b.quarter, b.at, d.source, min(b.centicarats, d.centicarats), b.legs + 1
-  FROM back b JOIN exports e ON e.number = b.source JOIN draws d ON d.number = e.number
-  WHERE b.legs < 5 AND b.at <= date(e.at, '+91 days') AND e.exporter <> b.home AND d.allocated IS NOT 1
-)
-SELECT 'A20' AS indicator, home AS subject, b.quarter AS period, 'round_trip_carats' AS quantity,
-       printf('%.2f', min(b.centicarats, e.weight_centicarats) / 100.0) AS value,
-       e.number || ' came back as ' || b.number AS detail,
-       e.number AS first_number, b.number AS last_number
-FROM back b JOIN exports e ON e.number = b.source
-WHERE e.exporter = b.home AND b.at <= date(e.at, '+91 days');
+SELECT 'A20' AS indicator, home AS subject, r.quarter AS period, 'round_trip_carats' AS quantity,
+       printf('%.2f', trip.value / 100.0) AS value, trip.key || ' came back as ' || r.number AS detail,
+       trip.key AS first_number, r.number AS last_number
+FROM odd_returns r CROSS JOIN json_each((
+  WITH RECURSIVE legs(leg, reached) AS (
+    SELECT 1, json_object(r.number, NULL)
+    UNION ALL
+    SELECT leg + 1, (
+      SELECT json_group_object(source, centicarats)
+      FROM (SELECT source, max(drawn) AS centicarats
+            FROM (SELECT d.number AS source, min(sum(d.weight_centicarats), coalesce(later.value, 1e18)) AS drawn
+                  FROM json_each(reached) later CROSS JOIN certificates c ON c.key = later.key
+                  CROSS JOIN certificates_sources d ON d.key = c.key
+                  WHERE c.exporter <> home AND c.allocated IS NOT 1 GROUP BY d.number, d.key)
+            GROUP BY source)
+      CROSS JOIN certificates s ON s.key = source
+      WHERE r.at <= date(s.shipped, '+91 days') AND (s.exporter = home OR s.basis = 'reexport'))
+    FROM legs WHERE leg < 5 AND reached <> '{}'
+  )
+  SELECT json_group_object(key, centicarats)
+  FROM (SELECT c.key, min(max(found.value), c.weight_centicarats) AS centicarats
+        FROM legs CROSS JOIN json_each(reached) found CROSS JOIN certificates c ON c.key = found.key
+        WHERE leg > 1 AND c.exporter = home GROUP BY c.key))) trip;

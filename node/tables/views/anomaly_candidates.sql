@@ -99,7 +99,7 @@ WITH due AS MATERIALIZED (
 SELECT receiving_body, month FROM due WHERE month IS NOT old_last OR month IS NOT last
 UNION
 SELECT receiving_body, min(old_last, last) FROM due WHERE old_last <> last;
-CREATE TRIGGER odd_waits_settle AFTER UPDATE ON tables BEGIN
+CREATE TRIGGER odd_waits_settle AFTER UPDATE ON tables WHEN EXISTS (SELECT 1 FROM odd_waits_due) BEGIN
   INSERT INTO odd_wait SELECT receiving_body, month FROM odd_outdated_waits;
   DELETE FROM odd_waits_due;
 END;
@@ -133,41 +133,26 @@ GROUP BY e.number HAVING count(*) = count(s.received) AND min(s.received_centica
 CREATE TABLE odd_resales (exporter TEXT, quarter TEXT, number TEXT, centicarats INTEGER, cents INTEGER, drawn_centicarats INTEGER,
                           bought_millicents INTEGER, PRIMARY KEY (exporter, quarter, number)) WITHOUT ROWID;
 
--- Finds the re-exports that may return goods to an earlier exporter, so that indicator A20 traces only these few. A
--- re-export qualifies if its importer exported one of its sources, at most four certificates back and 91 days earlier.
-CREATE VIEW odd_purchases AS
-SELECT d.key AS number, d.number AS source, c.exporter, c.shipped
-FROM certificates_sources d JOIN certificates c ON c.key = d.number;
+-- The re-exports that may return goods to their `home`, so that indicator A20 traces only these. A re-export qualifies if
+-- one of its sources is at most 91 days older, and either came from there or has tracked sources itself. The writer looks
+-- no further back, so its work does not depend on the goods' history.
 CREATE VIEW odd_returns_counted AS
-SELECT c.key AS number FROM certificates c
-WHERE c.shipped IS NOT NULL AND c.allocated IS NOT 1 AND EXISTS (
-  SELECT 1 FROM odd_purchases p WHERE p.number = c.key AND p.shipped > date(c.shipped, '-92 days') AND (
-    p.exporter = c.importer OR EXISTS (
-      SELECT 1 FROM odd_purchases q WHERE q.number = p.source AND q.shipped > date(c.shipped, '-92 days') AND (
-        q.exporter = c.importer OR EXISTS (
-          SELECT 1 FROM odd_purchases r WHERE r.number = q.source AND r.shipped > date(c.shipped, '-92 days') AND (
-            r.exporter = c.importer OR EXISTS (
-              SELECT 1 FROM odd_purchases s
-              WHERE s.number = r.source AND s.shipped > date(c.shipped, '-92 days') AND s.exporter = c.importer)))))));
-CREATE TABLE odd_returns (number TEXT PRIMARY KEY) WITHOUT ROWID;
+SELECT number, importer AS home, quarter, at FROM exports e
+WHERE EXISTS (SELECT 1 FROM draws d CROSS JOIN certificates s ON s.key = d.source
+              WHERE d.number = e.number AND d.allocated IS NOT 1 AND e.at <= date(s.shipped, '+91 days')
+                AND (s.exporter = e.importer OR (s.basis = 'reexport' AND s.allocated IS NOT 1)));
+CREATE TABLE odd_returns (number TEXT PRIMARY KEY, home TEXT, quarter TEXT, at TEXT) WITHOUT ROWID;
 
--- Inserting into this view acts as a procedure call. It recomputes one re-export's rows in `odd_resales` and
--- `odd_returns`.
-CREATE VIEW odd_resale AS SELECT number FROM odd_resales;
-CREATE TRIGGER odd_resale_counts INSTEAD OF INSERT ON odd_resale BEGIN
-  DELETE FROM odd_resales WHERE (exporter, quarter, number) = (
-    SELECT exporter, export_quarter, key FROM certificates WHERE key = NEW.number);
-  INSERT INTO odd_resales SELECT * FROM odd_resales_counted WHERE number = NEW.number;
-  DELETE FROM odd_returns WHERE number = NEW.number;
-  INSERT INTO odd_returns SELECT number FROM odd_returns_counted WHERE number = NEW.number;
-END;
--- A queue of re-exports whose anomaly rows must be recomputed. The work is delayed because their sources may be written
--- later in the same transaction.
+-- A queue of re-exports whose rows in `odd_resales` and `odd_returns` must be recomputed. The work is delayed because
+-- their sources may be written later in the same transaction.
 CREATE VIEW odd_resales_due_counted AS SELECT '' AS number WHERE 0;
 CREATE TABLE odd_resales_due (number TEXT PRIMARY KEY) WITHOUT ROWID;
-CREATE TRIGGER odd_resales_settle AFTER UPDATE ON tables BEGIN
-  INSERT INTO odd_resale SELECT number FROM odd_resales_due;
-  DELETE FROM odd_resales_due;
+CREATE TRIGGER odd_resale_counts AFTER DELETE ON odd_resales_due BEGIN
+  DELETE FROM odd_resales
+  WHERE (exporter, quarter, number) = (SELECT exporter, export_quarter, key FROM certificates WHERE key = OLD.number);
+  INSERT INTO odd_resales SELECT * FROM odd_resales_counted WHERE number = OLD.number;
+  DELETE FROM odd_returns WHERE number = OLD.number;
+  INSERT INTO odd_returns SELECT * FROM odd_returns_counted WHERE number = OLD.number;
 END;
 CREATE TRIGGER odd_resales_with AFTER INSERT ON certificates WHEN NEW.basis = 'reexport' AND NEW.shipped IS NOT NULL BEGIN
   INSERT INTO odd_resales_due VALUES (NEW.key) ON CONFLICT (number) DO NOTHING;

@@ -15,7 +15,7 @@ FROM encrypted_totals;
 CREATE VIEW stated_weights AS
 SELECT e.number, iif(action GLOB 'cert.*', 'export', 'import') AS flow, at, log_index, position,
        action = 'receipt.acknowledge' AND NOT EXISTS (
-         SELECT 1 FROM corrections u WHERE u.about = e.number AND u.state = 'applied' AND u.ended <= e.at
+         SELECT 1 FROM corrections u WHERE u.about = e.number AND +u.state = 'applied' AND u.ended <= e.at
            AND u.before_received IS NOT NULL AND u.after_received IS NULL) AS is_acknowledgement,
        received_on(r) AS day,
        coalesce(i.weight_centicarats, k.weight_centicarats, r.weight_centicarats, a.weight_centicarats) AS centicarats
@@ -31,9 +31,10 @@ WHERE action IN ('cert.issue', 'cert.correct', 'receipt.confirm', 'receipt.ackno
 CREATE VIEW earlier_supplements AS
 SELECT key AS number, correction, entry, at, receipt_date, min(centicarats, 1000000000000) AS centicarats,
        min(cents, 1000000000000) AS cents, received_on(x) AS day
-FROM corrected_supplements x
+FROM corrected_supplements x INDEXED BY supplements_by_correction
 WHERE id IS NOT NULL
-   OR NOT EXISTS (SELECT 1 FROM corrected_supplements y WHERE (y.key, y.entry) = (x.key, x.entry) AND y.serial < x.serial AND y.ends);
+   OR NOT EXISTS (SELECT 1 FROM corrected_supplements y INDEXED BY supplements_ended
+                  WHERE y.key = x.key AND coalesce(y.id, y.entry) = +x.entry AND y.serial < x.serial AND y.ends);
 
 -- The goods behind each late booking. A correction has the figures of the bookings that it reversed. For other reversed
 -- bookings, they are those that had been stated when the quarter closed. A replacement takes over the bookings of the

@@ -29,8 +29,10 @@ GROUP BY p.key, party;
 CREATE VIEW notice_of_failed_correction(participant, duty_id, about, due, partner, record, remarks) AS
 SELECT participant, 'correction_' || status, key, NULL, rejected_by, 'correction', rejection FROM recent_proposals p
 WHERE status IN ('refused', 'lapsed') AND ends >= (SELECT * FROM correction_notice_start)
-  AND NOT EXISTS (SELECT 1 FROM corrections n WHERE n.about = p.about AND n.participant = p.participant
-                    AND (length(n.key), n.key) > (length(p.key), p.key));
+  AND printf('%3d%s', length(key), key) IN (
+    SELECT max(printf('%3d%s', length(key), key)) FROM corrections
+    WHERE about IN (SELECT about FROM corrections WHERE until >= (SELECT * FROM correction_notice_start))
+    GROUP BY about, participant);
 
 -- The notice ends early if the goods reach the importer, or if a cancelled certificate is valid again. A redirection is
 -- announced to the former and the new importer, for as long as it holds for them.
@@ -111,9 +113,11 @@ FROM (
     FROM (SELECT participant, flow FROM late_bookings UNION SELECT participant, flow FROM odd_corrected_quarters
           UNION SELECT participant, 'import' FROM shifts WHERE changed IS NOT NULL
           UNION SELECT key, 'export' FROM participants p
-          WHERE EXISTS (SELECT 1 FROM certificates WHERE exporter = p.key AND ship_date < substr(shipped, 1, 7))
+          WHERE EXISTS (SELECT 1 FROM certificates INDEXED BY certificates_shipped_late
+                        WHERE exporter = p.key AND ship_date < substr(shipped, 1, 7))
           UNION SELECT key, 'import' FROM participants p
-          WHERE EXISTS (SELECT 1 FROM certificates WHERE importer = p.key AND receipt_date < substr(received, 1, 7))) f
+          WHERE EXISTS (SELECT 1 FROM certificates INDEXED BY certificates_received_late
+                        WHERE importer = p.key AND receipt_date < substr(received, 1, 7))) f
     JOIN first_days USING (participant)
     JOIN statistics s ON s.key BETWEEN f.participant || '-' || first_quarter AND f.participant || '-~'
     WHERE s.version > 0 AND s.period LIKE '%Q%'

@@ -4,6 +4,10 @@ CREATE INDEX corrections_by_record ON corrections (about);
 CREATE INDEX corrections_by_end ON corrections (state, ended);
 CREATE INDEX corrections_by_deadline ON corrections (until) WHERE until IS NOT NULL;
 CREATE INDEX corrections_by_signature ON corrections_signatures (envelope_id);
+-- The rules do not limit a certificate's corrections, so no query may read all of them again for each one.
+CREATE INDEX corrections_cancelling ON corrections (about, before_importer) WHERE action = 'correct.cancel';
+CREATE INDEX supplements_by_correction ON corrected_supplements (key, correction);
+CREATE INDEX supplements_ended ON corrected_supplements (key, coalesce(id, entry)) WHERE ends;
 
 CREATE VIEW certificate_corrections AS SELECT * FROM corrections WHERE +state = 'applied' AND after_state IS NOT NULL;
 
@@ -14,8 +18,8 @@ SELECT about AS number, ended AS at FROM corrections WHERE +state = 'applied' AN
 -- into it. From rules version 5, the last three events below are only proposals.
 CREATE VIEW ended_supplements AS
 SELECT log_index, position FROM events e CROSS JOIN event_receipt_supplement d USING (log_index, position)
-WHERE EXISTS (SELECT 1 FROM corrected_supplements x
-              WHERE x.key = e.number AND (x.id = d.id OR x.entry = e.log_index || '/' || e.position) AND ends)
+WHERE EXISTS (SELECT 1 FROM corrected_supplements x INDEXED BY supplements_ended
+              WHERE x.key = e.number AND coalesce(x.id, x.entry) IN (d.id, e.log_index || '/' || e.position) AND ends)
    -- An office held the goods of a trader's receipt or, from rules version 5, replaced all its deliveries by a check.
    OR EXISTS (SELECT 1 FROM events u CROSS JOIN certificates c ON c.key = u.number
               WHERE u.number = e.number AND (u.log_index, u.position) > (e.log_index, e.position)
@@ -36,13 +40,18 @@ WHERE state = 'applied' AND before_shipped IS NOT NULL AND before_state IN ('shi
   AND NOT EXISTS (SELECT 1 FROM corrections_signatures s JOIN stock_holders h ON h.code = s.party
                   WHERE s.key = k.key AND h.acting = (SELECT acting FROM stock_holders WHERE code = before_importer));
 
--- The origins that a source has and its re-export lacks. Only a corrected source can have one.
+-- The origins that a source has and its re-export lacks. Only a corrected source can have one. Of several lines with the
+-- same source, only the first is read. The single row `own` keeps SQLite from listing the re-export's origins again for
+-- each origin of the source.
 CREATE VIEW odd_lacking_origins_counted AS
-SELECT DISTINCT d.key AS number, s.key AS source, o.value AS origin
+SELECT DISTINCT d.key AS number, d.number AS source, o.value AS origin
 FROM certificates_sources d CROSS JOIN described_certificates s ON s.key = d.number AND s.corrections > 0
+CROSS JOIN json_each(json_array((SELECT origins FROM described_certificates c WHERE c.key = d.key))) own
 CROSS JOIN json_each('[' || replace(json_quote(s.origins), '; ', '","') || ']') o
-WHERE NOT instr((SELECT origins FROM described_certificates c WHERE c.key = d.key), o.value);
+WHERE d.entry = (SELECT min(entry) FROM certificates_sources f WHERE f.number = s.key AND f.key = d.key)
+  AND NOT instr(own.value, o.value);
 CREATE TABLE odd_lacking_origins (number TEXT, source TEXT, origin TEXT, PRIMARY KEY (number, source, origin)) WITHOUT ROWID;
+CREATE INDEX odd_lacking_origins_by_source ON odd_lacking_origins (source);
 
 -- Mixed goods from before rules version 4 name no origin, so only the origins that corrections have added count.
 CREATE VIEW reexports_lacking_origins AS
@@ -65,7 +74,8 @@ FROM (
   SELECT about, before_importer, 'import', before_import_date, ended FROM certificate_corrections
   UNION ALL
   SELECT about, before_importer, 'import', received_on(x), ended
-  FROM certificate_corrections k CROSS JOIN corrected_supplements x ON x.key = about AND x.correction = k.key
+  FROM certificate_corrections k CROSS JOIN corrected_supplements x INDEXED BY supplements_by_correction
+    ON x.key = about AND x.correction = k.key
   UNION ALL
   SELECT about, exporter, 'export', export_date, max(ended, shipped)
   FROM certificate_corrections CROSS JOIN certificates c ON c.key = about
@@ -91,25 +101,20 @@ WHEN NEW.state = 'replaced' OR (NEW.corrections > 0 AND (OLD.corrections, OLD.sh
 BEGIN
   INSERT INTO odd_corrections_due VALUES (NEW.key) ON CONFLICT (number) DO NOTHING;
 END;
-CREATE TRIGGER odd_corrections_settle AFTER UPDATE ON tables WHEN EXISTS (SELECT 1 FROM odd_corrections_due) BEGIN
-  INSERT INTO odd_correction SELECT number, depth FROM odd_affected_certificates;
-  DELETE FROM odd_corrections_due;
-END;
--- The queue with its re-exports, as far down as `odd_returns` looks up.
-CREATE VIEW odd_affected_certificates AS
-WITH RECURSIVE affected(number, depth) AS (
-  SELECT number, 0 FROM odd_corrections_due
-  UNION
-  SELECT key, depth + 1 FROM affected CROSS JOIN certificates_sources USING (number) WHERE depth < 4
-)
-SELECT number, min(depth) AS depth FROM affected GROUP BY number;
--- Inserting into this view acts as a procedure call. It recomputes the rows of one of those certificates.
-CREATE VIEW odd_correction AS SELECT number, 0 AS depth FROM odd_corrections_due;
-CREATE TRIGGER odd_correction_counts INSTEAD OF INSERT ON odd_correction BEGIN
-  INSERT INTO odd_resale VALUES (NEW.number);
-  DELETE FROM odd_lacking_origins WHERE number = NEW.number AND NEW.depth <= 1;
-  INSERT INTO odd_lacking_origins SELECT * FROM odd_lacking_origins_counted WHERE number = NEW.number AND NEW.depth <= 1;
+-- A correction affects only the certificate's own rows and those of its direct re-exports.
+CREATE TRIGGER odd_correction_counts AFTER DELETE ON odd_corrections_due BEGIN
+  INSERT INTO odd_resales_due SELECT OLD.number UNION ALL SELECT key FROM certificates_sources WHERE number = OLD.number
+  ON CONFLICT (number) DO NOTHING;
+  DELETE FROM odd_lacking_origins WHERE number = OLD.number OR source = OLD.number;
+  INSERT INTO odd_lacking_origins SELECT * FROM odd_lacking_origins_counted WHERE number = OLD.number OR source = OLD.number;
   INSERT INTO odd_corrected_quarters
-  SELECT participant, flow, period, changed FROM odd_corrected_quarter WHERE number = NEW.number AND NEW.depth = 0
+  SELECT participant, flow, period, changed FROM odd_corrected_quarter WHERE number = OLD.number
   ON CONFLICT (participant, flow, period) DO UPDATE SET changed = max(changed, excluded.changed);
+END;
+-- Deleting a key from these queues does its work. The first queue adds to the second.
+CREATE TRIGGER odd_queues_settle AFTER UPDATE ON tables
+WHEN EXISTS (SELECT 1 FROM odd_corrections_due) OR EXISTS (SELECT 1 FROM odd_resales_due)
+BEGIN
+  DELETE FROM odd_corrections_due;
+  DELETE FROM odd_resales_due;
 END;

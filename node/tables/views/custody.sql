@@ -63,18 +63,20 @@ FROM export_notes_sources JOIN export_notes USING (key) WHERE released IS NULL;
 -- The production and purchase notes that a certificate's goods come from, back to the mine or the digger. It lists the
 -- links that node/custody/ follows, in plain SQL so that any SQLite client can read it. The rules allow no cycle.
 --
--- A transfer has one row for each depth at which it is reached. With UNION ALL it would have one for each path, and their
--- number grows exponentially. The recursion runs for each export note, so that a query for one does not follow them all.
+-- A transfer has one row for each depth at which it is reached. The recursion collects notes, because many transfers and
+-- exponentially many paths can lead to one. It runs for each export note, so that a query for one does not follow them all.
 CREATE VIEW diggings AS
 SELECT e.key AS number, json_extract(step.value, '$[0]') AS depth, n.key AS note, n.kind,
        CAST(json_extract(step.value, '$[2]') AS INTEGER) AS centicarats, n.mined_date AS mined, l.id AS licence, l.holder, l.area
 FROM export_notes e CROSS JOIN json_each((
-  WITH RECURSIVE steps(depth, drawn_by, entry, note, centicarats) AS (
-    SELECT 1, d.number, entry, note, centicarats FROM export_draws d WHERE d.number = e.key
-    UNION
-    SELECT depth + 1, s.key, s.entry, s.note, s.weight_centicarats FROM steps JOIN trade_notes_sources s ON s.key = steps.note
+  WITH RECURSIVE reached(depth, note) AS (
+    SELECT 1, note FROM export_draws d WHERE d.number = e.key
+    UNION SELECT depth + 1, s.note FROM reached CROSS JOIN trade_notes_sources s ON s.key = reached.note
   )
-  SELECT json_group_array(json_array(depth, note, centicarats)) FROM steps)) step
+  SELECT json_group_array(json_array(depth, note, centicarats)) FROM (
+    SELECT 1 AS depth, note, centicarats FROM export_draws d WHERE d.number = e.key
+    UNION ALL
+    SELECT depth + 1, s.note, s.weight_centicarats FROM reached CROSS JOIN trade_notes_sources s ON s.key = reached.note))) step
 CROSS JOIN trade_notes n ON n.key = json_extract(step.value, '$[1]') CROSS JOIN licences l ON l.key = n.licence;
 
 -- What custody/whole_trade.cc reads of each certificate, oldest first. SQLite's cost is for each row and column, so the
@@ -98,9 +100,20 @@ CREATE TABLE packed_certificates (issued TEXT, number TEXT, facts TEXT, origins 
 CREATE TRIGGER packed_with AFTER INSERT ON certificates BEGIN
   INSERT OR REPLACE INTO packed_certificates SELECT * FROM packed_certificates_counted WHERE number = NEW.key;
 END;
+-- Most events change only the facts, which need neither the sources nor the origins. Before rules version 5, an amendment
+-- of a recorded certificate does not count as a correction.
 CREATE TRIGGER packed_after AFTER UPDATE ON certificates BEGIN
-  DELETE FROM packed_certificates WHERE issued = coalesce(OLD.issued, '') AND number = OLD.key;
-  INSERT INTO packed_certificates SELECT * FROM packed_certificates_counted WHERE number = NEW.key;
+  UPDATE packed_certificates SET facts = (SELECT facts FROM packed_certificates_counted WHERE number = NEW.key)
+  WHERE issued = coalesce(NEW.issued, '') AND number = NEW.key
+    AND (OLD.state, OLD.export_quarter, OLD.importer, OLD.received) IS NOT
+        (NEW.state, NEW.export_quarter, NEW.importer, NEW.received);
+  UPDATE packed_certificates
+  SET (origins, goods, zone) = (SELECT origins, goods, zone FROM packed_certificates_counted WHERE number = NEW.key)
+  WHERE issued = coalesce(NEW.issued, '') AND number = NEW.key
+    AND (NEW.printed_number IS NOT NULL OR NEW.state = 'replaced'
+         OR OLD.received_centicarats > OLD.weight_centicarats OR NEW.received_centicarats > NEW.weight_centicarats
+         OR (OLD.weight_centicarats, OLD.drawn_centicarats, OLD.written_off_centicarats, OLD.corrections) IS NOT
+            (NEW.weight_centicarats, NEW.drawn_centicarats, NEW.written_off_centicarats, NEW.corrections));
 END;
 
 -- The expected appearance of each printed certificate: the specimen that its exporter used on the day of issue.

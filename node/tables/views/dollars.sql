@@ -1,26 +1,32 @@
+-- The shipments with an applied correction. `number` is the certificate in force, and `about` is that certificate or one
+-- that it replaces. A series of replacements is followed once in each direction, however many of them were corrected.
+CREATE VIEW corrected_shipments AS
+WITH RECURSIVE later(number) AS (
+  SELECT about FROM corrections WHERE state = 'applied' AND before_state IS NOT NULL
+  UNION SELECT replaced_by FROM later CROSS JOIN certificates c ON c.key = later.number
+), earlier(number, about) AS (
+  SELECT key, key FROM later CROSS JOIN certificates c ON c.key = later.number WHERE replaced_by IS NULL
+  UNION SELECT earlier.number, replaces FROM earlier CROSS JOIN certificates c ON c.key = about WHERE replaces IS NOT NULL
+)
+SELECT * FROM earlier;
+
 -- What must be added to the view `flows`, so that each quarter has the plaintext dollars that it had one quarter after its
 -- end, when it was `final`. Each applied correction ends a version of its shipment. A shipment counts only once for a
 -- participant: in the first version that was in force when its own quarter became final. A replacement continues the
 -- versions of the lost certificate. A supplement has versions of its own, but is no certificate.
 -- Amounts are capped as in the view `counted`.
 CREATE VIEW corrected_dollars AS
-WITH RECURSIVE successors(about, number, replaced_by) AS (
-  SELECT key, key, replaced_by FROM certificates
-  WHERE key IN (SELECT about FROM corrections WHERE state = 'applied' AND before_state IS NOT NULL)
-  UNION ALL
-  SELECT about, c.key, c.replaced_by FROM successors s JOIN certificates c ON c.key = s.replaced_by
-), versions(certificates, number, until, place, exporter, importer, shipped, export_date, cents, received, import_date,
-            received_cents) AS (
+WITH versions(certificates, number, until, place, exporter, importer, shipped, export_date, cents, received, import_date,
+              received_cents) AS (
   SELECT 1, s.number, ended, CAST(substr(k.key, length(k.about) + 3) AS INTEGER), before_exporter, before_importer, before_shipped, before_export_date,
          before_value_cents, before_received, before_import_date, min(before_received_value_cents, 1000000000000) -
            (SELECT coalesce(sum(cents), 0) FROM earlier_supplements x WHERE x.number = k.about AND x.correction = k.key)
-  FROM successors s CROSS JOIN corrections k USING (about)
-  WHERE replaced_by IS NULL AND state = 'applied' AND before_state IS NOT NULL
+  FROM corrected_shipments s CROSS JOIN corrections k USING (about) WHERE +state = 'applied' AND before_state IS NOT NULL
   UNION ALL
   SELECT 1, key, '~', NULL, exporter, importer, shipped, export_date, value_cents, received, import_date,
          min(received_value_cents, 1000000000000) -
            (SELECT coalesce(sum(x.value_cents), 0) FROM supplements x WHERE x.number = c.key)
-  FROM certificates c WHERE key IN (SELECT number FROM successors WHERE replaced_by IS NULL)
+  FROM certificates c WHERE key IN (SELECT number FROM corrected_shipments)
   UNION ALL
   SELECT 0, s.number || ' ' || entry, ended, CAST(substr(k.key, length(k.about) + 3) AS INTEGER), before_exporter,
          before_importer, NULL, NULL, NULL, at, day, cents
@@ -72,9 +78,7 @@ WITH RECURSIVE backdated AS (
                (SELECT coalesce(sum(s.value_cents), 0) FROM supplements s WHERE s.number = b.key)
         FROM backdated b)
   WHERE entered >= date(end_of_quarter(quarter_of(day)), '3 months')
-    AND NOT EXISTS (
-      WITH RECURSIVE chain(link) AS (SELECT number UNION SELECT o.replaces FROM chain JOIN certificates o ON o.key = link)
-      SELECT 1 FROM chain CROSS JOIN corrections k ON k.about = link AND k.state = 'applied' AND before_state IS NOT NULL)
+    AND number NOT IN (SELECT number FROM corrected_shipments)
 ), revalued AS (  -- Before rules version 5, `cert.correct` left no record. Its goods are dated as before any correction.
   SELECT c.exporter AS participant, e.at, iif(k.key IS NULL, c.shipped, before_shipped) AS entered,
          iif(k.key IS NULL, c.export_date, before_export_date) AS day,

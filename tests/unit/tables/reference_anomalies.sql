@@ -220,18 +220,20 @@ FROM (
 )
 WHERE certificates >= 20 AND hhi >= 0.25;
 CREATE TEMP VIEW a20 AS
-WITH RECURSIVE trips(first, home, left, number, centicarats, legs) AS (
+WITH RECURSIVE links AS MATERIALIZED (
+  SELECT number, source, sum(centicarats) AS centicarats FROM draws GROUP BY number, source
+), trips(first, home, left, number, centicarats, legs) AS (
   SELECT e.number, e.exporter, e.at, e.number, e.weight_centicarats, 1 FROM exports e
   UNION ALL
   SELECT t.first, t.home, t.left, e.number, min(t.centicarats, d.centicarats), t.legs + 1
-  FROM trips t JOIN draws d ON d.source = t.number JOIN exports e ON e.number = d.number
+  FROM trips t JOIN links d ON d.source = t.number JOIN exports e ON e.number = d.number
   WHERE t.legs < 5 AND e.at <= date(t.left, '+91 days') AND e.exporter <> t.home
     AND e.number NOT IN (SELECT key FROM certificates WHERE allocated)
 )
 SELECT 'A20' AS indicator, t.home AS subject, e.quarter AS period, 'round_trip_carats' AS quantity,
-       printf('%.2f', t.centicarats / 100.0) AS value, t.first || ' came back as ' || t.number AS detail
+       printf('%.2f', max(t.centicarats) / 100.0) AS value, t.first || ' came back as ' || t.number AS detail
 FROM trips t JOIN exports e ON e.number = t.number
-WHERE t.legs > 1 AND e.importer = t.home;
+WHERE t.legs > 1 AND e.importer = t.home GROUP BY t.first, t.number;
 CREATE TEMP VIEW a21 AS
 SELECT 'A21' AS indicator, exporter AS subject, substr(quarter, 1, 4) AS period, 'production_without_mines_carats' AS quantity,
        printf('%.2f', total(weight_centicarats) / 100) AS value, count(*) || ' certificates' AS detail

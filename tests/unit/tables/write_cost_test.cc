@@ -1,10 +1,12 @@
 // Tests that the work of writing an event into the tables does not grow with the ledger, and that the triggers which
-// postpone their work get the same rows as a rebuild. Work is counted in steps of SQLite's virtual machine, which do
-// not depend on the machine's speed.
+// postpone their work get the same rows as a rebuild. It also tests that wide and deep histories are written and read
+// in proportion to their size. Work is counted in steps of SQLite's virtual machine, which do not depend on the
+// machine's speed.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sqlite3.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
@@ -17,14 +19,18 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
+#include "node/access/reader.h"
 #include "node/ledger/genesis_state.h"
 #include "node/tables/ledger_tables.h"
+#include "node/tables/row_filter.h"
 #include "node/tables/schema_objects.h"
 #include "proto/base/civil_time.h"
 #include "proto/messages/event.h"
+#include "proto/messages/strict.h"
 #include "proto/rules_features.h"
 #include "tests/unit/rules_5/correction_events.h"
 #include "tests/unit/tables/empty_tables.h"
+#include "tests/unit/tables/step_counter.h"
 #include "tests/world/confidential.h"
 #include "tests/world/events.h"
 #include "tests/world/genesis.h"
@@ -59,8 +65,8 @@ class SqliteMeter {
     return sqlite3_trace_v2(database, SQLITE_TRACE_STMT, note_statement, opening_);
   }
   static int count_step(void* meter) {
-    ++static_cast<SqliteMeter*>(meter)->steps;
-    return 0;
+    constexpr std::int64_t kStepsMax = 100'000'000;  // A faulty trigger fails the test, instead of running for hours.
+    return ++static_cast<SqliteMeter*>(meter)->steps > kStepsMax ? 1 : 0;
   }
   // SQLite reports a trigger's name before it tests the condition, and then each statement of its body as a comment.
   static int note_statement(unsigned /*kind*/, void* context, void* /*statement*/, void* sql) {
@@ -85,6 +91,7 @@ constexpr const char* kOpeningLot = "OPEN-EC-BW";
 v1::Genesis metered_genesis(bool is_confidential) {
   v1::Genesis genesis = test::network_of({"AE", "BW", "EC", "IN"});
   genesis.set_rules(kNewestRulesVersion);
+  genesis.mutable_parameters()->set_daily_kilobytes(1'000'000);
   auto& lot = *genesis.add_lots();
   lot.set_lot(kOpeningLot);
   lot.set_holder("EC");
@@ -345,6 +352,245 @@ TEST_F(WriteCostTest, AWithdrawnReceiptLeavesTheMedianOfItsMonth) {
   sign_as("EC", test::confirm(second, "EC"));
   write(Batching::kAllBlocks);
   EXPECT_THAT(stored_waits(), ElementsAre("02 1", "03 latest"));
+}
+
+/// Histories that are valid, but far wider or deeper than honest trade.
+class ExtremeHistoryTest : public WriteCostTest {
+ protected:
+  using Numbers = std::vector<std::string>;
+  /// The most lines of sources that an event can have.
+  static constexpr auto kLines = static_cast<std::int64_t>(kRepeatedMax);
+
+  struct Reading {
+    std::int64_t steps{};
+    std::vector<std::string> cells;  ///< One column of the first page.
+  };
+
+  std::int64_t steps_to_write() { return write(Batching::kAllBlocks).at(0).second; }
+
+  Reading read(const std::string& target, const std::string& column,
+               access::AccessScope scope = access::AccessScope::kEverything) const {
+    StepCounter counter;
+    Database database = counter.open(file()).value();
+    EXPECT_TRUE(apply_row_filter(database, {scope}));
+    counter.take();
+    const Result<QueryResult> page = [&]() -> Result<QueryResult> {
+      TRY_ASSIGN(auto rows, open_rows_as(database, {scope}, parse_query(target + "&limit=1000").value()));
+      return rows.page();
+    }();
+    Reading reading{counter.take(), {}};
+    EXPECT_TRUE(page) << target << ": " << page.error().to_string();
+    if (!page) return reading;
+    const auto index = std::ranges::find(page->columns, column) - page->columns.begin();
+    for (const auto& row : page->rows) reading.cells.push_back(row.at(index).text);
+    return reading;
+  }
+
+  /// Adds `count` received certificates, each with `lines` draws of `centicarats` from every source. Without sources,
+  /// they are production.
+  Numbers add_leg(const std::string& exporter, const std::string& importer, std::int64_t count,
+                  const Numbers& sources = {}, std::int64_t lines = 1, std::int64_t centicarats = 100) {
+    std::vector<test::Draw> draws;
+    for (const std::string& source : sources) draws.insert(draws.end(), lines, {source, centicarats});
+    Numbers numbers(count);
+    for (std::string& number : numbers) {
+      number = test::certificate_number(exporter, ++serial_);
+      const auto issue = draws.empty() ? test::production(world_, number, importer)
+                                       : test::reexport(world_, number, importer, draws, "BW");
+      sign_as(exporter, issue);
+      sign_as(exporter, test::ship(number));
+      receive(number, importer, issue.weight_centicarats());
+    }
+    return numbers;
+  }
+
+  /// Writes four legs of `width` certificates from BW to AE, and returns the last leg.
+  Numbers write_four_legs(std::int64_t width, std::int64_t lines) {
+    Numbers leg = add_leg("BW", "IN", width);
+    leg = add_leg("IN", "AE", width, leg, lines);
+    leg = add_leg("AE", "IN", width, leg, lines);
+    leg = add_leg("IN", "AE", width, leg, lines);
+    write(Batching::kAllBlocks);
+    return leg;
+  }
+
+  /// Proposes a correction, and lets `other` sign it if that is needed.
+  void correct(const std::string& number, const std::string& proposer, const std::string& other,
+               const v1::Event& event) {
+    sign_as(proposer, event);
+    const auto correction = test::latest_correction(world_, number);
+    if (correction.state() == v1::CORRECTION_STATE_PENDING) sign_as(other, test::sign_correction(correction));
+  }
+
+  /// Expects linear growth from two calls of `extend`, which lengthens a history and returns some work on all of it.
+  template <typename Extend>
+  static void expect_linear_growth(const Extend& extend) {
+    constexpr int kShort = 40;
+    const std::int64_t small = extend(kShort);
+    EXPECT_LE(extend(3 * kShort), 5 * small) << "with four times the history";
+  }
+
+  std::uint64_t serial_ = 1'000;
+};
+
+/// Bounds for a certificate's three or four events or for an empty query, and for each line that must be visited.
+constexpr std::int64_t kFixedSteps = 20'000;
+constexpr std::int64_t kStepsPerLine = 300;
+
+TEST_F(ExtremeHistoryTest, RepeatedLinesOfAncestorsCostTheWriterNothing) {
+  add_leg("AE", "EC", 1, write_four_legs(1, kLines), kLines);
+  EXPECT_LE(steps_to_write(), kFixedSteps + 2 * kLines * kStepsPerLine);  // The source is written again too.
+}
+
+TEST_F(ExtremeHistoryTest, ARoundTripWithRepeatedLinesIsOneAnomaly) {
+  add_leg("AE", "BW", 1, write_four_legs(1, kLines), kLines);
+  write(Batching::kAllBlocks);
+  const Reading trips = read("anomalies?indicator=A20&party=BW", "value");
+  EXPECT_THAT(trips.cells, testing::ElementsAre("256.00"));
+  EXPECT_LE(trips.steps, kFixedSteps + 4 * kLines * kStepsPerLine);
+}
+
+// Each certificate draws on all those of the leg before, so 331,776 routes lead to the last one.
+TEST_F(ExtremeHistoryTest, DistinctSourcesAreVisitedOnce) {
+  constexpr std::int64_t kWidth = 24;
+  const Numbers leg = write_four_legs(kWidth, 1);
+  add_leg("AE", "EC", 1, leg);
+  EXPECT_LE(steps_to_write(), kFixedSteps + kWidth * kWidth * kStepsPerLine);
+  const std::string last = add_leg("AE", "BW", 1, leg).front();
+  write(Batching::kAllBlocks);
+  constexpr std::int64_t kBound = kFixedSteps + 3 * kWidth * kWidth * kStepsPerLine;
+  const Reading trips = read("anomalies?indicator=A20&party=BW", "value");
+  EXPECT_EQ(trips.cells, Numbers(kWidth, "1.00"));
+  EXPECT_LE(trips.steps, kBound);
+  EXPECT_LE(read("trace?number=" + last, "number").steps, kBound);
+}
+
+TEST_F(ExtremeHistoryTest, TheMostDistinctSourcesAreVisitedOnce) {
+  const Numbers mixed = add_leg("IN", "AE", 1, add_leg("BW", "IN", kLines));
+  add_leg("EC", "BW", 1, add_leg("AE", "EC", kLines, mixed));
+  write(Batching::kAllBlocks);
+  const Reading trips = read("anomalies?indicator=A20&party=BW", "value");
+  EXPECT_EQ(trips.cells, Numbers(kLines, "1.00"));
+  EXPECT_LE(trips.steps, kFixedSteps + 3 * kLines * kStepsPerLine);
+}
+
+TEST_F(ExtremeHistoryTest, ARoundTripHasTheCaratsOfItsLargestRoute) {
+  const Numbers mined = add_leg("BW", "IN", 1);
+  const Numbers little = add_leg("IN", "AE", 1, {mined[0], add_leg("EC", "IN", 1, {kOpeningLot}, 1, 300)[0]}, 1, 300);
+  const Numbers much = add_leg("EC", "AE", 1, add_leg("IN", "EC", 1, mined, 1, 900), 1, 700);
+  add_leg("AE", "BW", 1, {little[0], much[0]}, 1, 500);
+  write(Batching::kAllBlocks);
+  EXPECT_THAT(read("a20?subject=BW", "value").cells, testing::ElementsAre("5.00"));
+}
+
+TEST_F(ExtremeHistoryTest, RoundTripsOfOtherPartiesAndYearsAreNotSearched) {
+  write_four_legs(12, 1);
+  for (const auto scope : {access::AccessScope::kEverything, access::AccessScope::kWithoutDollars}) {
+    const std::string target = "anomalies?indicator=A20&party=";
+    EXPECT_GT(read(target + "IN&period.from=2007&period.to=2007Q4", "value", scope).steps, 2 * kFixedSteps);
+    EXPECT_LE(read(target + "IN&period.from=2008&period.to=2008Q4", "value", scope).steps, kFixedSteps);
+    EXPECT_LE(read(target + "EC", "value", scope).steps, kFixedSteps);
+  }
+}
+
+TEST_F(ExtremeHistoryTest, ACorrectionReadsOnlyTheDirectReexports) {
+  const std::string first = test::certificate_number("BW", serial_ + 1);
+  add_leg("AE", "EC", 20, write_four_legs(1, 20));
+  write(Batching::kAllBlocks);
+  correct(first, "IN", "BW", test::amend_receipt(world_, first, {{"usd", "999999.00"}}));
+  EXPECT_LE(steps_to_write(), kFixedSteps + 20 * kStepsPerLine);
+}
+
+TEST_F(ExtremeHistoryTest, OriginsAreComparedOnceForRepeatedLines) {
+  const std::string source = add_leg("EC", "IN", 1, {kOpeningLot}, kLines).front();
+  add_leg("IN", "AE", 1, {source}, kLines);
+  write(Batching::kAllBlocks);
+  boost::json::array origins;
+  for (std::int64_t index = 0; index < 60; ++index)
+    origins.emplace_back(std::string{static_cast<char>('A' + index / 26), static_cast<char>('A' + index % 26)});
+  correct(source, "EC", "IN", test::amend_certificate(world_, source, {{"origins", origins}}));
+  EXPECT_LE(steps_to_write(), kFixedSteps + 3 * kLines * kStepsPerLine);
+  EXPECT_EQ(read("anomalies?indicator=A41", "first_number").cells, Numbers{source});
+}
+
+TEST_F(ExtremeHistoryTest, RepeatedLinesOfNotesAreVisitedOnce) {
+  constexpr int kPurchases = 2;
+  for (const auto& [id, kind] : {std::pair("L-1", "mine"), std::pair("L-2", "buyer")})
+    sign_as("BW", test::with(R"({"action":"licence.grant","holder":"H","area":"BW-ORAPA"})",
+                             {{"id", id}, {"kind", kind}, {"until_day", world_.today() + 1}}));
+  sign_as("BW", test::with(R"({"action":"production.note","id":"N-0","licence":"L-1","carats":"256.00"})",
+                           {{"mined_day", world_.today()}}));
+  const auto name = [](int note) { return "N-" + std::to_string(note); };
+  const auto all_of = [&](int note) {
+    return boost::json::array(kLines, boost::json::object{{"note", name(note)}, {"carats", "1.00"}});
+  };
+  for (int note = 0; note < kPurchases; ++note)
+    sign_as("BW", test::with(R"({"action":"purchase.note","licence":"L-2"})",
+                             {{"id", name(note + 1)}, {"sources", all_of(note)}}));
+  sign_as("BW", test::production(world_, "BW-0000001", "EC", 100 * kLines));
+  sign_as("BW", test::with(R"({"action":"export.note","number":"BW-0000001"})", {{"sources", all_of(kPurchases)}}));
+  write(Batching::kAllBlocks);
+  const Reading transfers = read("diggings?number=BW-0000001", "note");
+  EXPECT_EQ(std::ssize(transfers.cells), (kPurchases + 1) * kLines);
+  EXPECT_LE(transfers.steps, kFixedSteps + (kPurchases + 1) * kLines * kStepsPerLine);
+}
+
+TEST_F(ExtremeHistoryTest, TasksDoNotReadSettledTrade) {
+  const auto measure_after = [this](int imports) {
+    add_history(imports);
+    return Costs{{"today", read("today?participant=EC", "about").steps}};
+  };
+  const Costs small = measure_after(10);
+  expect_no_growth(small, measure_after(100));
+}
+
+// The rules limit neither the replacements nor the corrections of a shipment.
+TEST_F(ExtremeHistoryTest, CorrectedReplacementsAreFollowedOnce) {
+  std::string number = ship_production();
+  expect_linear_growth([&](int replacements) {
+    for (int index = 0; index < replacements; ++index) {
+      sign_as("BW", test::lost(number));
+      correct(number, "BW", "EC", test::undo_step(world_, number, "loss"));
+      sign_as("BW", test::lost(number));
+      const std::string lost = std::exchange(number, test::certificate_number("BW", ++serial_));
+      sign_as("BW", test::replace(world_, number, lost, "EC"));
+    }
+    write(Batching::kAllBlocks);
+    return read("dollars?participant=BW", "cents").steps;
+  });
+}
+
+TEST_F(ExtremeHistoryTest, EachCorrectionReadsOnlyItsOwnSupplements) {
+  const std::string number = import_production(test::kWeight / 2);
+  const auto add_and_undo = [&](int supplements) {
+    for (int index = 0; index < supplements; ++index) {
+      const std::string id = "S" + std::to_string(++serial_);
+      sign_as("EC", test::with(test::supplement(number, 100), {{"id", id}}));
+      correct(number, "EC", "BW", test::amend_supplement(world_, number, id, {{"cancel", true}}));
+    }
+    return steps_to_write();
+  };
+  std::vector<std::int64_t> reading;
+  expect_linear_growth([&](int supplements) {
+    add_and_undo(supplements - 1);
+    reading.push_back(read("flows?participant=EC", "cents").steps);
+    return add_and_undo(1);
+  });
+  EXPECT_LE(reading.at(1), 5 * reading.at(0));
+}
+
+TEST_F(ExtremeHistoryTest, RefusedProposalsAreComparedOnce) {
+  const std::string number = import_production();
+  expect_linear_growth([&](int proposals) {
+    for (int index = 0; index < 2 * proposals; ++index) {
+      sign_as("BW", test::amend_certificate(world_, number, {{"usd", "5.00"}}));
+      sign_as("EC", test::reject_correction(test::latest_correction(world_, number)));
+    }
+    write(Batching::kAllBlocks);
+    const Reading notices = read("today?participant=BW&duty_id=correction_refused", "about");
+    EXPECT_EQ(notices.cells, Numbers{test::latest_correction(world_, number).id()});
+    return notices.steps;
+  });
 }
 
 }  // namespace
