@@ -64,6 +64,7 @@ struct Options {
   TablesStudy tables;
   TraceStudy trace;
   FlowsStudy flows;
+  GrowthStudy growth;
   AllocationStudy allocation;
   YearsStudy years;
   ImportStudy imports;
@@ -176,6 +177,17 @@ CLI::App* add_flows_study(CLI::App& app, FlowsStudy& study) {
   return flows;
 }
 
+CLI::App* add_growth_study(CLI::App& app, GrowthStudy& study) {
+  auto* growth = app.add_subcommand("growth", "Measure how daily queries and anomalies slow down as the ledger grows");
+  growth->add_option("--certificates", study.certificates, "Numbers of certificates (comma-separated)")
+      ->delimiter(',')
+      ->check(CLI::Range(1'000, 9'000'000))
+      ->capture_default_str();
+  growth->add_option("--folder", study.folder, "Keep the generated tables here, and reuse those that exist")
+      ->check(CLI::ExistingDirectory);
+  return growth;
+}
+
 CLI::App* add_documents_study(CLI::App& app, DocumentsStudy& study) {
   auto* documents = app.add_subcommand("documents", "Measure latency while the nodes replicate a large document");
   documents->add_option("--rate", study.rate, "Envelopes per second")
@@ -270,7 +282,7 @@ void add_options(CLI::App& app, Options& options) {
   for (auto* study :
        {add_worldwide_study(app, options), add_bulk_import_study(app, options), add_history_study(app, options),
         add_sustained_study(app, options), sizes, recovery, loss, add_documents_study(app, options.documents), soak,
-        rules, versions, tables, trace, add_flows_study(app, options.flows),
+        rules, versions, tables, trace, add_flows_study(app, options.flows), add_growth_study(app, options.growth),
         add_allocation_study(app, options.allocation), years, imports})
     study->callback([&options, study] { options.study = study->get_name(); });
 }
@@ -303,6 +315,7 @@ bool run(const Options& options, ReportText& text) {
   if (options.study == "tables") return study_tables(options.tables, text);
   if (options.study == "trace") return study_trace(options.trace, text);
   if (options.study == "flows") return study_flows(options.flows, text);
+  if (options.study == "growth") return study_growth(options.growth, text);
   if (options.study == "allocation") return study_allocation(options.allocation, text);
   if (options.study == "years") return study_years(options.years, text);
   if (options.study == "import") return study_import(options.imports, limits, text);

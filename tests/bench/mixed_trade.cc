@@ -13,6 +13,8 @@
 #include "node/tables/schema_objects.h"
 #include "node/tables/sqlite.h"
 #include "tests/bench/require.h"
+#include "tests/unit/tables/handmade_facts.h"
+#include "tests/unit/tables/recompute_counters.h"
 
 namespace kimberlite::bench {
 namespace {
@@ -78,7 +80,7 @@ std::vector<MixedParcel> mixed_parcels(std::size_t count) {
 constexpr const char* kMixingPlanSql = R"(
 PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -262144; BEGIN;
 CREATE TEMP TABLE codes (i INTEGER PRIMARY KEY, code TEXT);
-CREATE TEMP TABLE planned (i INTEGER PRIMARY KEY, sender, receiver, weight, drawn, origins, depth, allocated);
+CREATE TEMP TABLE planned (i INTEGER PRIMARY KEY, sender, receiver, weight, drawn, origins, depth, allocated, serial);
 CREATE TEMP TABLE planned_draws (i INTEGER, entry, source INTEGER, amount);
 )";
 
@@ -86,7 +88,7 @@ CREATE TEMP TABLE planned_draws (i INTEGER, entry, source INTEGER, amount);
 /// names a zone.
 constexpr const char* kMixingRecordsSql = R"(
 CREATE TEMP VIEW plan AS
-SELECT p.*, printf('%s-%07d', e.code, p.i) AS number, e.code AS exporter, r.code AS importer,
+SELECT p.*, printf('%s-%07d', e.code, serial) AS number, e.code AS exporter, r.code AS importer,
        e.code || '-' || (p.i % 7) AS area, depth = 0 AND p.i % 9 = 0 AS has_note,
        strftime('%Y-%m-%dT%H:%M:%SZ', 1167609600 + p.i * 3652 * 86400 / (SELECT max(i) FROM planned), 'unixepoch') AS at
 FROM planned p CROSS JOIN codes e ON e.i = sender CROSS JOIN codes r ON r.i = receiver;
@@ -123,15 +125,17 @@ void insert_numbers(tables::Statement& insert, std::initializer_list<std::int64_
 }
 
 MixedTrade write_mixing_plan(tables::Database& database, std::size_t certificates) {
-  auto add_parcel = value_or_throw(database.prepare("INSERT INTO planned VALUES (?, ?, ?, ?, ?, ?, ?, ?)"));
+  auto add_parcel = value_or_throw(database.prepare("INSERT INTO planned VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"));
   auto add_draw = value_or_throw(database.prepare("INSERT INTO planned_draws VALUES (?, ?, ?, ?)"));
   MixedTrade trade;
   std::int64_t index = 0;
+  std::array<std::int64_t, kMixedTradeParticipants> serials{};
   for (const MixedParcel& parcel : mixed_parcels(certificates)) {
     std::int64_t entry = 0;
     for (const auto& [source, amount] : parcel.sources) insert_numbers(add_draw, {index, entry++, source, amount});
-    insert_numbers(add_parcel, {index++, parcel.exporter, parcel.importer, parcel.weight, parcel.drawn, parcel.origins,
-                                static_cast<std::int64_t>(parcel.depth), parcel.is_allocated ? 1 : 0});
+    insert_numbers(add_parcel,
+                   {index++, parcel.exporter, parcel.importer, parcel.weight, parcel.drawn, parcel.origins,
+                    static_cast<std::int64_t>(parcel.depth), parcel.is_allocated ? 1 : 0, ++serials[parcel.exporter]});
     trade.draws += parcel.sources.size();
     trade.depth = std::max(trade.depth, parcel.depth);
   }
@@ -150,11 +154,14 @@ MixedTrade write_mixed_trade(const std::filesystem::path& file, const std::vecto
   for (std::size_t index = 0; index < codes.size(); ++index)
     require_sql(database.run(absl::StrCat("INSERT INTO codes VALUES (", index, ", '", codes[index], "')")));
   MixedTrade trade = write_mixing_plan(database, certificates);
-  require_sql(database.run(kMixingRecordsSql));
-  // Of the tables that triggers maintain, the measured queries read only these.
-  for (const char* table : {"stock_lots", "stock", "packed_certificates"})
-    require_sql(database.run(
-        absl::StrCat("DELETE FROM ", table, "; INSERT INTO ", table, " SELECT * FROM ", table, "_counted")));
+  {
+    const tables::HandmadeFacts facts(database);
+    require_sql(database.run(kMixingRecordsSql));
+  }
+  tables::SchemaObjects without_triggers = tables::expected_schema();
+  std::erase_if(without_triggers, [](const tables::SchemaObject& object) { return object.kind == "trigger"; });
+  require_sql(tables::apply_schema(database, without_triggers));
+  require_sql(tables::recompute_counters(database));
   require_sql(tables::apply_schema(database, tables::expected_schema()));
   require_sql(database.run("COMMIT; PRAGMA main.journal_mode = WAL"));
   auto total = value_or_throw(database.prepare("SELECT sum(weight) FROM plan WHERE at >= '2016'"));

@@ -140,6 +140,13 @@ struct FlowsStudy {
 /// if a query fails, or if the flows do not add up to the shipped weight.
 bool study_flows(const FlowsStudy& study, ReportText& text);
 
+struct GrowthStudy {
+  std::vector<std::size_t> certificates = {30'000, 300'000};  ///< Each size is compared with the first.
+  std::string folder;  ///< If set, the generated tables are kept there, and later runs use them again.
+};
+/// Measures daily queries and each anomaly indicator. Returns false if a query fails or exceeds a node's time limit.
+bool study_growth(const GrowthStudy& study, ReportText& text);
+
 struct AllocationStudy {
   std::size_t lots = 100'000;  ///< Open lots of one participant.
 };

@@ -8,6 +8,7 @@
 #include "node/tables/rows.h"
 #include "proto/base/assert.h"
 #include "tests/bench/studies.h"
+#include "tests/unit/tables/handmade_facts.h"
 #include "tests/world/temporary_folder.h"
 
 namespace kimberlite::bench {
@@ -105,6 +106,7 @@ bool study_tables(const TablesStudy& study, ReportText& text) {
     {
       auto database = tables::Database::open(files.back(), tables::Database::Mode::kWrite);
       drop_triggers(*database);
+      const tables::HandmadeFacts facts(*database);
       fill(*database, certificates);
     }
     auto counted = tables::LedgerTables::open_and_migrate(files.back(), Digest(), [] { return false; });
