@@ -38,8 +38,7 @@ MessageWriter::MessageWriter(std::vector<MessageTable> shapes) {
 }
 
 template <typename AddKeys>
-Result<void> MessageWriter::add(Database& database, const AddKeys& add_keys, const google::protobuf::Message& message,
-                                ZeroPrice zero) {
+void MessageWriter::add(const AddKeys& add_keys, const google::protobuf::Message& message, ZeroPrice zero) {
   const google::protobuf::Reflection& reflection = *message.GetReflection();
   for (Table& table : tables_) {
     if (table.shape.entries == nullptr) {
@@ -50,27 +49,41 @@ Result<void> MessageWriter::add(Database& database, const AddKeys& add_keys, con
     for (int index = 0; index < count; ++index)
       add_entry(add_keys(table.rows).add(std::int64_t{index}), table.shape, message, index, zero);
   }
+}
+
+Result<void> MessageWriter::flush_if_full(Database& database) {
   const auto is_full = [](const Table& table) { return table.rows.is_full() || table.lengths.is_full(); };
   return std::ranges::any_of(tables_, is_full) ? flush(database) : Result<void>();
 }
 
 Result<void> MessageWriter::add_record(Database& database, std::string_view key,
                                        const google::protobuf::Message& record, ZeroPrice zero) {
-  const google::protobuf::Reflection& reflection = *record.GetReflection();
-  for (Table& table : tables_)
-    if (table.shape.entries != nullptr)
-      table.lengths.add(key).add(std::int64_t{reflection.FieldSize(record, table.shape.entries)});
-  return add(database, [key](RowBatch& rows) -> RowBatch& { return rows.add(key); }, record, zero);
+  add([key](RowBatch& rows) -> RowBatch& { return rows.add(key); }, record, zero);
+  for (Table& table : tables_) {
+    if (table.shape.entries != nullptr) {
+      table.lengths.add(key).add(std::int64_t{record.GetReflection()->FieldSize(record, table.shape.entries)});
+      continue;
+    }
+    if (!table.changes) table.changes.emplace(table.shape.name);
+    TRY_ASSIGN(const bool exists, table.changes->add(database, table.rows));
+    if (!exists) break;  // A new record has no lists to shorten.
+  }
+  return flush_if_full(database);
 }
 
 Result<void> MessageWriter::add_event(Database& database, std::int64_t log_index, std::int64_t position,
                                       const google::protobuf::Message& event, ZeroPrice zero) {
-  return add(database, [=](RowBatch& rows) -> RowBatch& { return rows.add(log_index).add(position); }, event, zero);
+  add([=](RowBatch& rows) -> RowBatch& { return rows.add(log_index).add(position); }, event, zero);
+  return flush_if_full(database);
 }
 
 // The tables of the repeated fields come before the main table, because triggers on the main table read them.
 Result<void> MessageWriter::flush(Database& database) {
   for (Table& table : std::views::reverse(tables_)) {
+    if (table.changes) {
+      table.rows.clear();
+      TRY(table.changes->flush(database));
+    }
     TRY(run_batch(database, table.rows, table.insert, table.shape, insert_statement));
     TRY(run_batch(database, table.lengths, table.trim, table.shape, trim_statement));
   }
@@ -81,6 +94,7 @@ void MessageWriter::discard() {
   for (Table& table : tables_) {
     table.rows.clear();
     table.lengths.clear();
+    if (table.changes) table.changes->discard();
   }
 }
 

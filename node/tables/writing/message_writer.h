@@ -9,6 +9,7 @@
 
 #include "node/tables/message_table.h"
 #include "node/tables/sqlite.h"
+#include "node/tables/writing/changed_rows.h"
 #include "node/tables/writing/row_batch.h"
 
 namespace kimberlite::tables {
@@ -39,10 +40,11 @@ class MessageWriter {
     RowBatch lengths{2};  ///< for a repeated field of records: each record's key and number of entries
     std::optional<Statement> insert = {};
     std::optional<Statement> trim = {};
+    std::optional<ChangedRows> changes = {};  ///< writes the main table of records, in place of `insert`
   };
   template <typename AddKeys>
-  Result<void> add(Database& database, const AddKeys& add_keys, const google::protobuf::Message& message,
-                   ZeroPrice zero);
+  void add(const AddKeys& add_keys, const google::protobuf::Message& message, ZeroPrice zero);
+  Result<void> flush_if_full(Database& database);
 
   std::vector<Table> tables_;
 };

@@ -1,5 +1,7 @@
 #include "node/tables/writing/row_batch.h"
 
+#include <variant>
+
 #include "proto/base/assert.h"
 
 namespace kimberlite::tables {
@@ -35,6 +37,12 @@ RowBatch& RowBatch::add(std::string_view text) {
 RowBatch& RowBatch::add_null() {
   cells_.emplace_back();
   return *this;
+}
+
+RowBatch& RowBatch::add_value(const Value& value) {
+  if (const auto* number = std::get_if<std::int64_t>(&value)) return add(*number);
+  const auto* text = std::get_if<std::string_view>(&value);
+  return text == nullptr ? add_null() : add(*text);
 }
 
 Result<void> RowBatch::run(Statement& statement) {

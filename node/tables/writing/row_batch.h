@@ -30,6 +30,7 @@ class RowBatch final : public RowSource {
   RowBatch& add(std::int64_t number);
   RowBatch& add(std::string_view text);
   RowBatch& add_null();
+  RowBatch& add_value(const Value& value);
 
   [[nodiscard]] std::size_t rows() const override { return cells_.size() / columns_; }
   [[nodiscard]] Value value(std::size_t row, std::size_t column) const override;

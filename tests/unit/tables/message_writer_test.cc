@@ -1,6 +1,7 @@
 // Tests that batched rows reach their tables whole, whichever way the batches divide them.
 #include "node/tables/writing/message_writer.h"
 
+#include <absl/strings/str_cat.h>
 #include <gtest/gtest.h>
 
 #include <string>
@@ -53,6 +54,28 @@ TEST_F(MessageWriterTest, KeepsTextExactlyAndStoresAnUnsetFieldAsNull) {
   EXPECT_EQ(value_of("SELECT value FROM c_seals WHERE key = '1'"), text);
   EXPECT_EQ(value_of("SELECT typeof(value) FROM c_seals WHERE key = '2'"), "text");
   EXPECT_EQ(value_of("SELECT typeof(exporter) FROM c"), "null");
+}
+
+TEST_F(MessageWriterTest, SetsOnlyTheColumnsThatChange) {
+  ASSERT_TRUE(database_.run("CREATE TABLE updates (name)"));
+  for (const char* name : {"exporter", "importer", "parcels"})
+    ASSERT_TRUE(database_.run(absl::StrCat("CREATE TRIGGER of_", name, " AFTER UPDATE OF ", name,
+                                           " ON c BEGIN INSERT INTO updates VALUES ('", name, "'); END")));
+  v1::CertificateRecord record;
+  const auto updates_after_writing = [&] {
+    EXPECT_TRUE(database_.run("DELETE FROM updates"));
+    EXPECT_TRUE(writer_.add_record(database_, "1", record, ZeroPrice::kZero));
+    EXPECT_TRUE(writer_.flush(database_));
+    return value_of("SELECT group_concat(name) FROM (SELECT name FROM updates ORDER BY name)");
+  };
+  record.set_exporter("BW");
+  record.set_importer("IN");
+  EXPECT_EQ(updates_after_writing(), "");
+  EXPECT_EQ(updates_after_writing(), "");
+  record.clear_importer();
+  record.set_parcels(2);
+  EXPECT_EQ(updates_after_writing(), "importer,parcels");
+  EXPECT_EQ(value_of("SELECT json_array(exporter, importer, parcels) FROM c"), R"(["BW",null,2])");
 }
 
 TEST_F(MessageWriterTest, DiscardedRowsAreNeverWritten) {
