@@ -13,6 +13,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "kimberlite/v1/stock.pb.h"
 #include "node/facts/importer_report.h"
+#include "node/facts/phase.h"
 #include "node/facts/stock_lot.h"
 #include "node/facts/stock_statements.h"
 #include "node/ledger/certificate/receipt.h"
@@ -33,6 +34,12 @@ const v1::CertificateRecord& as_certificate(const Message& record) {
 
 const v1::CertificateRecord& before_correction(const Message& record) {
   return static_cast<const v1::CorrectionRecord&>(record).before().certificate();
+}
+
+RowBatch& add_phase(RowBatch& row, const Message& record) {
+  for (const auto& [state, phase] : facts::kPhases)
+    if (state == as_certificate(record).state()) return row.add(phase);
+  return row.add_null();
 }
 
 template <auto CertificateIn, auto DayOf, auto Format>
@@ -88,6 +95,7 @@ RowBatch& add_named_numbers(RowBatch& row, const Message& record) {
 }
 
 constexpr FactColumn kFactColumns[] = {
+    {"certificates", "phase", "TEXT", add_phase},
     {"certificates", "export_date", "TEXT", add_day<as_certificate, ledger::day_of_shipment, format_date>},
     {"certificates", "export_quarter", "TEXT", add_day<as_certificate, ledger::day_of_shipment, ledger::quarter_of>},
     {"certificates", "import_date", "TEXT", add_day<as_certificate, ledger::day_of_receipt, format_date>},

@@ -1,6 +1,7 @@
 #include "node/tables/schema_objects.h"
 
 #include <absl/strings/ascii.h>
+#include <absl/strings/str_join.h>
 #include <sqlite3.h>
 
 #include <algorithm>
@@ -12,6 +13,7 @@
 #include "node/tables/sql_shorthands.h"
 #include "node/tables/value_tables.h"
 #include "node/tables/views.h"
+#include "node/tables/writing/running_totals.h"
 #include "proto/base/assert.h"
 #include "proto/crypto/digest.h"
 #include "proto/messages/schema.h"
@@ -39,11 +41,6 @@ std::string build_schema_sql() {
   all += schema_views();
   for (const std::string_view view : kViews) all += expand_shorthands(std::string(view));
   return all;
-}
-
-const std::string& schema_sql() {
-  static const std::string kSql = build_schema_sql();
-  return kSql;
 }
 
 /// Removes the white space and the comment lines at the start of `sql`.
@@ -74,15 +71,19 @@ SchemaObject object_created_by(std::string statement) {
           std::move(statement)};
 }
 
+void append_objects(std::string_view sql, SchemaObjects& objects) {
+  for (skip_to_statement(sql); !sql.empty(); skip_to_statement(sql))
+    objects.push_back(object_created_by(take_statement(sql)));
+}
+
 }  // namespace
 
 // Running the SQL would split it too, but would take as long as creating the file. A test compares the two results.
 const SchemaObjects& expected_schema() {
   static const SchemaObjects kObjects = [] {
     SchemaObjects objects;
-    std::string_view sql = schema_sql();
-    for (skip_to_statement(sql); !sql.empty(); skip_to_statement(sql))
-      objects.push_back(object_created_by(take_statement(sql)));
+    append_objects(build_schema_sql(), objects);
+    append_objects(running_totals_sql(objects), objects);
     return objects;
   }();
   return kObjects;
@@ -90,7 +91,8 @@ const SchemaObjects& expected_schema() {
 
 const std::string& schema_fingerprint() {
   constexpr std::size_t kDigits = 16;
-  static const std::string kVersion = sha256(schema_sql()).hex().substr(0, kDigits);
+  const auto add = [](std::string* all, const SchemaObject& object) { all->append(object.statement); };
+  static const std::string kVersion = sha256(absl::StrJoin(expected_schema(), ";", add)).hex().substr(0, kDigits);
   return kVersion;
 }
 

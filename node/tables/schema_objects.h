@@ -22,7 +22,7 @@ using SchemaObjects = std::vector<SchemaObject>;
 
 /// Returns the schema objects that this release defines.
 const SchemaObjects& expected_schema();
-/// Returns a hash of this release's SQL. Any change of the text, even of a comment, changes the hash.
+/// Returns a hash of those objects' statements.
 const std::string& schema_fingerprint();
 
 Result<SchemaObjects> read_schema(Database& database);

@@ -40,6 +40,10 @@ std::string received_on_sql(const std::string& alias) {
   return "coalesce(" + alias + ".receipt_date, at)";
 }
 
+std::string capped_sql(const std::string& amount) {
+  return "min(" + amount + ", 1000000000000)";
+}
+
 void expand_calls(std::string& sql, std::string_view opening, std::string (*expansion)(const std::string&)) {
   for (std::size_t at = sql.find(opening); at != std::string::npos; at = sql.find(opening, at)) {
     const std::size_t argument = at + opening.size();
@@ -56,6 +60,7 @@ std::string expand_shorthands(std::string sql) {
   expand_calls(sql, "quarter_of(", quarter_sql);
   expand_calls(sql, "end_of_quarter(", end_of_quarter_sql);
   expand_calls(sql, "received_on(", received_on_sql);
+  expand_calls(sql, "capped(", capped_sql);
   return sql;
 }
 

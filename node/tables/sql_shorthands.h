@@ -12,6 +12,8 @@ namespace kimberlite::tables {
 /// - `end_of_quarter(X)`: the first day after a quarter, like ledger::end_of_period().
 /// - `received_on(ALIAS)`: the date that a receipt's event or a supplement states, or else its time of entry `at`. No
 ///   record keeps those of older rules versions, so they have no fact column.
+/// - `capped(X)`: centicarats or cents as they count in a total, which is at most ten billion carats or dollars. A few
+///   hundred certificates with the maximum amount would overflow a sum.
 ///
 /// REQUIRES: `sql` contains no user's text, its parentheses match, and its phases exist.
 std::string expand_shorthands(std::string sql);

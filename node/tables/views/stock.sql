@@ -1,7 +1,7 @@
 -- The carats in stock: what re-exports and write-offs have left of each receipt and declared lot. The lots grow with
 -- history, so triggers keep them in tables, from which a query reads one page or a total without reading the other lots.
--- `stock_lots` has every lot, and feeds `stock` (the open ones) and `stock_sums`. A node fills these tables in the order
--- of their `_counted` views.
+-- `stock_lots` has every lot, and feeds `stock` (the open ones) and the running totals `stock_sums` and
+-- `stock_totals`. A node fills these tables in the order of their `_counted` views.
 
 -- A merged participant's carats belong to its successor. This copy saves following the mergers for each receipt.
 CREATE VIEW stock_holders_counted AS SELECT code, acting FROM acting_participants;
@@ -97,19 +97,13 @@ CREATE INDEX stock_by_owners_receipt ON stock (participant, owner, origins, rece
                                                left_centicarats);
 CREATE INDEX stock_declared ON stock (participant, vouched_by, source) WHERE vouched_by = 'opening_stock';
 
--- What each lot adds to its row of `stock_sums`. Weights are capped as in `sums`, and still add up.
+-- What each lot adds to its row of `stock_sums`. The capped weights still add up.
 CREATE VIEW stock_summands AS
-SELECT *, reexported + written_off + remaining AS received FROM (
-  SELECT source, vouched_by, participant, coalesce(owner, '') AS owner, origins, left_centicarats > 0 AS is_open,
-         min(reexported_centicarats, 1000000000000) AS reexported, min(written_off_centicarats, 1000000000000) AS written_off,
-         min(left_centicarats, 1000000000000) AS remaining, min(frozen_centicarats, 1000000000000) AS frozen
-  FROM stock_lots
-);
-CREATE VIEW stock_sums_counted AS
-SELECT participant, owner, origins, sum(is_open) AS lots, sum(received) AS received_centicarats,
-       sum(reexported) AS reexported_centicarats, sum(written_off) AS written_off_centicarats,
-       sum(remaining) AS left_centicarats, sum(frozen) AS frozen_centicarats
-FROM stock_summands GROUP BY participant, owner, origins;
+SELECT l.participant, coalesce(l.owner, '') AS owner, l.origins, l.left_centicarats > 0 AS lots,
+       capped(l.reexported_centicarats) + capped(l.written_off_centicarats) + capped(l.left_centicarats) AS received,
+       capped(l.reexported_centicarats) AS reexported, capped(l.written_off_centicarats) AS written_off,
+       capped(l.left_centicarats) AS remaining, capped(l.frozen_centicarats) AS frozen
+FROM stock_lots l;
 CREATE TABLE stock_sums (participant TEXT, owner TEXT, origins TEXT, lots INTEGER, received_centicarats INTEGER,
                          reexported_centicarats INTEGER, written_off_centicarats INTEGER, left_centicarats INTEGER,
                          frozen_centicarats INTEGER, PRIMARY KEY (participant, owner, origins)) WITHOUT ROWID;
@@ -119,61 +113,22 @@ CREATE TRIGGER stock_lots_with AFTER INSERT ON stock_lots BEGIN
   INSERT INTO stock SELECT * FROM stock_counted
   WHERE (source, participant, vouched_by) = (NEW.source, NEW.participant, NEW.vouched_by)
   ON CONFLICT (source, participant, vouched_by) DO NOTHING;
-  INSERT INTO stock_sums SELECT participant, owner, origins, is_open, received, reexported, written_off, remaining, frozen
-  FROM stock_summands WHERE (source, participant, vouched_by) = (NEW.source, NEW.participant, NEW.vouched_by)
-  ON CONFLICT (participant, owner, origins) DO UPDATE
-  SET lots = lots + excluded.lots, received_centicarats = received_centicarats + excluded.received_centicarats,
-      reexported_centicarats = reexported_centicarats + excluded.reexported_centicarats,
-      written_off_centicarats = written_off_centicarats + excluded.written_off_centicarats,
-      left_centicarats = left_centicarats + excluded.left_centicarats,
-      frozen_centicarats = frozen_centicarats + excluded.frozen_centicarats;
 END;
 CREATE TRIGGER stock_lots_without BEFORE DELETE ON stock_lots BEGIN
   DELETE FROM stock WHERE (source, participant, vouched_by) = (OLD.source, OLD.participant, OLD.vouched_by);
-  UPDATE stock_sums
-  SET (lots, received_centicarats, reexported_centicarats, written_off_centicarats, left_centicarats, frozen_centicarats) = (
-    SELECT lots - is_open, received_centicarats - received, reexported_centicarats - reexported,
-           written_off_centicarats - written_off, left_centicarats - remaining, frozen_centicarats - frozen
-    FROM stock_summands WHERE (source, participant, vouched_by) = (OLD.source, OLD.participant, OLD.vouched_by))
-  WHERE (participant, owner, origins) = (OLD.participant, coalesce(OLD.owner, ''), OLD.origins);
-  DELETE FROM stock_sums
-  WHERE (participant, owner, origins) = (OLD.participant, coalesce(OLD.owner, ''), OLD.origins) AND received_centicarats = 0;
 END;
 
 -- Carats count for the trader that imported them, because the ledger has no domestic sales.
 CREATE VIEW stock_balances AS SELECT *, (SELECT NOT has_write_offs FROM rules_features) AS upper_bound FROM stock_sums;
 
--- A lot counts in full for each of its origins, and for the origin 'all'. Weights are capped as in `sums`.
+-- A lot counts in full for each of its origins, and for the origin 'all'.
 CREATE VIEW stock_by_origin AS
-SELECT source, participant, vouched_by, value AS origin, coalesce(owner, '') AS owner,
-       min(left_centicarats, 1000000000000) AS centicarats, min(frozen_centicarats, 1000000000000) AS frozen
-FROM stock CROSS JOIN json_each('["all",' || replace(json_quote(origins), '; ', '","') || ']');
+SELECT l.participant, value AS origin, coalesce(l.owner, '') AS owner, 1 AS lots,
+       capped(l.left_centicarats) AS centicarats, capped(l.frozen_centicarats) AS frozen
+FROM stock_lots l, json_each('["all",' || replace(json_quote(l.origins), '; ', '","') || ']') WHERE l.left_centicarats > 0;
 
-CREATE VIEW stock_totals_counted AS
-SELECT participant, origin, owner, count(*) AS lots, sum(centicarats) AS left_centicarats,
-       sum(frozen) AS frozen_centicarats
-FROM stock_by_origin GROUP BY participant, origin, owner;
 CREATE TABLE stock_totals (participant TEXT, origin TEXT, owner TEXT, lots INTEGER, left_centicarats INTEGER,
                            frozen_centicarats INTEGER, PRIMARY KEY (participant, origin, owner)) WITHOUT ROWID;
-
--- Inserting a lot here adds it to the totals `times` times.
-CREATE VIEW stock_tally AS SELECT source, participant, vouched_by, 1 AS times FROM stock;
-CREATE TRIGGER stock_count INSTEAD OF INSERT ON stock_tally BEGIN
-  INSERT INTO stock_totals SELECT participant, origin, owner, NEW.times, NEW.times * centicarats, NEW.times * frozen
-  FROM stock_by_origin WHERE (source, participant, vouched_by) = (NEW.source, NEW.participant, NEW.vouched_by)
-  ON CONFLICT (participant, origin, owner) DO UPDATE
-  SET lots = lots + excluded.lots, left_centicarats = left_centicarats + excluded.left_centicarats,
-      frozen_centicarats = frozen_centicarats + excluded.frozen_centicarats;
-END;
-CREATE TRIGGER stock_with AFTER INSERT ON stock BEGIN
-  INSERT INTO stock_tally VALUES (NEW.source, NEW.participant, NEW.vouched_by, 1);
-END;
-CREATE TRIGGER stock_without BEFORE DELETE ON stock BEGIN
-  INSERT INTO stock_tally VALUES (OLD.source, OLD.participant, OLD.vouched_by, -1);
-END;
-CREATE TRIGGER stock_total_gone AFTER UPDATE ON stock_totals WHEN NEW.lots = 0 BEGIN
-  DELETE FROM stock_totals WHERE (participant, origin, owner) = (NEW.participant, NEW.origin, NEW.owner);
-END;
 
 CREATE INDEX write_offs_by_date ON write_offs (participant, write_off_date);
 CREATE INDEX write_offs_by_trader ON write_offs (participant, trader, write_off_date);

@@ -25,6 +25,10 @@ class HandmadeFacts {
  private:
   /// The table, the declaration and the formula of each column.
   static constexpr std::array<const char*, 3> kFormulas[] = {
+      {"certificates", R"("phase" TEXT)",
+       "CASE WHEN state IN states_in(unshipped) THEN 'unshipped' WHEN state IN states_in(under_way) THEN 'under_way' "
+       "WHEN state IN states_in(received) THEN 'received' WHEN state IN states_in(stopped) THEN 'stopped' "
+       "WHEN state IN states_in(unused) THEN 'unused' ELSE state END"},
       {"certificates", R"("export_date" TEXT)", "coalesce(ship_date, date(shipped))"},
       {"certificates", R"("export_quarter" TEXT)", "quarter_of(export_date)"},
       {"certificates", R"("import_date" TEXT)", "coalesce(receipt_date, date(received))"},
