@@ -392,6 +392,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"stock_summands", kInternalView},
     {"stock_totals_counted", kInternalView},
     {"supplement_shifts", kInternalView},
+    {"tolerances", kInternalView},
     {"unchecked_values", kInternalTable, "key entry participant flow booked reversed is_omitted"},
     {"usable_decisions", kInternalView},
     {"viewing_key_serials", kInternalTable, "participant serial"},

@@ -171,7 +171,8 @@ std::string review_terms() {
 
 /// Returns the view `parameters_now`. Parameter changes are stored in the order of their adoption. As in the ledger
 /// rules, the change that took effect last applies. On equal dates, and under old rules versions, the last stored
-/// change that has taken effect applies. `ranked_parameter_changes` gives that order for any time.
+/// change that has taken effect applies. That is the one with the highest `rank`, also in the view `tolerances`, which
+/// serves for earlier times.
 std::string parameters_now() {
   std::vector<std::string> columns;
   const google::protobuf::Descriptor& parameters = *v1::Parameters::descriptor();
@@ -183,6 +184,9 @@ std::string parameters_now() {
   return "CREATE VIEW ranked_parameter_changes AS SELECT parameter, value, julianday(\"from\") AS since,\n"
          "  row_number() OVER (ORDER BY iif(parameter_changes_by_date, julianday(\"from\"), 0), entry) AS rank\n"
          "FROM network_parameter_changes, rules_features;"
+         "CREATE VIEW tolerances AS SELECT parameters_tolerance_basis_points AS value, 0 AS since, 0 AS rank FROM "
+         "network\n"
+         "UNION ALL SELECT value, since, rank FROM ranked_parameter_changes WHERE parameter = 'tolerance_basis_points';"
          "CREATE VIEW parameters_now AS SELECT\n" +
          absl::StrJoin(columns, ",\n") +
          "\nFROM network LEFT JOIN (SELECT parameter, value, max(rank) FROM ranked_parameter_changes, tables\n"

@@ -59,7 +59,7 @@ SELECT c.key AS number, exporter, importer, issued, weight_centicarats, allocate
        replace(group_concat(DISTINCT l.origin), ',', '; ') AS origins,
        max((SELECT max(ended) FROM corrections k WHERE about = source AND +k.state = 'applied')) AS since
 FROM odd_lacking_origins l CROSS JOIN certificates c ON c.key = l.number
-WHERE state NOT IN states_in(unused, returned, replaced)
+WHERE +state IN states_in(unshipped, under_way, received)
   AND (l.origin = 'unknown' OR l.origin IN (SELECT value FROM added_origins_origins))
 GROUP BY l.number;
 

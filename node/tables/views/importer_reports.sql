@@ -18,9 +18,7 @@ SELECT key AS number, state, unchecked, exporter, importer, quarter_of(acknowled
        report_findings -> 'confirmed' ->> has_minimum > tolerance AS off_confirmed
 FROM (
   SELECT *, (SELECT minimum_tolerance FROM rules_features) IS TRUE AS has_minimum,
-         coalesce((SELECT value FROM ranked_parameter_changes
-                   WHERE parameter = 'tolerance_basis_points' AND since <= julianday(acknowledgement_at) ORDER BY rank DESC),
-                  (SELECT parameters_tolerance_basis_points FROM network), 0) AS tolerance
+         (SELECT value FROM tolerances WHERE since <= julianday(acknowledgement_at) ORDER BY rank DESC) AS tolerance
   FROM certificates INDEXED BY certificates_with_discrepancy WHERE report_findings IS NOT NULL
 );
 

@@ -42,11 +42,11 @@ FROM certificates c;
 -- more than once.
 CREATE INDEX certificates_to_attest ON certificates (exporter)
   WHERE vouched_by = 'importer_only' AND contest_at IS NULL AND state <> 'voided';
-CREATE INDEX certificates_contested ON certificates (key) WHERE contest_at IS NOT NULL AND state <> 'voided';
+CREATE INDEX certificates_contested ON certificates (key) WHERE contest_at IS NOT NULL;
 CREATE INDEX certificates_presented_twice ON certificates (coalesce(printed_number, key)) WHERE presented_twice;
 
 CREATE VIEW contested_certificates AS
-SELECT * FROM certificates INDEXED BY certificates_contested WHERE contest_at IS NOT NULL AND state <> 'voided';
+SELECT * FROM certificates INDEXED BY certificates_contested WHERE contest_at IS NOT NULL;
 
 -- The trade that partners entered about a participant while it was not connected. `next` is NULL once it is settled.
 -- The web console translates `status` and `next` by their words.
@@ -81,7 +81,7 @@ SELECT key, coalesce(printed_number, key) AS printed, printf('%.3s%d', key, subs
        state, exporter, importer, issued
 FROM certificates INDEXED BY certificates_presented_twice WHERE presented_twice;
 
--- A34: a recorded certificate that its exporter contests.
+-- A34: a recorded certificate that its exporter contests. Like the concern, it outlasts the voiding of the record.
 CREATE VIEW a34 AS
 SELECT 'A34' AS indicator, key AS subject, quarter_of(contest_at) AS period,
        'contested_carats' AS quantity, printf('%.2f', weight_centicarats / 100.0) AS value,

@@ -177,7 +177,7 @@ WITH now AS (
   WHERE dispute_at IS NOT NULL AND dispute_closed IS NULL AND state <> 'voided'
   UNION ALL
   SELECT importer, 'contest_to_answer', key, NULL, exporter, contest_cause FROM contested_certificates
-  WHERE contest_responded IS NULL
+  WHERE contest_responded IS NULL AND state <> 'voided'
   UNION ALL
   SELECT exporter, 'to_attest', c.key, NULL, importer,
          iif(unattested_centicarats > 0, printf('%.2f added carats are frozen', unattested_centicarats / 100.0), 'optional')
@@ -186,7 +186,7 @@ WITH now AS (
   UNION ALL
   SELECT exporter, 'to_attest', key, NULL, importer, 'corrected since your contest' FROM contested_certificates c
   WHERE EXISTS (SELECT 1 FROM corrections k WHERE about = c.key AND +k.state = 'applied' AND ended >= contest_at
-                  AND k.envelope_id = revision_envelope_id)
+                  AND k.envelope_id = revision_envelope_id) AND state <> 'voided'
   -- The duty is suspended while a pending correction adds all of the origins.
   UNION ALL
   SELECT exporter, 'origin_to_add', number, NULL, importer, origins FROM reexports_lacking_origins r
