@@ -39,6 +39,7 @@
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/corrected_fields.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/assert.h"
@@ -84,11 +85,14 @@ std::vector<std::string> fetch_record_notes(const Context& context, const Client
   const TimeMs now{status->ledger_time_ms()};
   const auto parameters = current_parameters(context, config, now);
   if (!parameters) return {};
-  const auto importer = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& state) {
-    return ledger::Transaction(state).find<v1::ParticipantRecord>(certificate.importer());
-  });
-  auto notes =
-      certificate_notes(certificate, now, *parameters, importer && *importer ? **importer : v1::ParticipantRecord());
+  const auto find_notes = [&](const StateReader& state) {
+    const auto importer = ledger::Transaction(state).find<v1::ParticipantRecord>(certificate.importer());
+    return certificate_notes(certificate, now, *parameters, importer.value_or(v1::ParticipantRecord()),
+                             facts::applied_corrections(state, certificate.last_correction()));
+  };
+  auto notes = state_of_any_node(config, context.timeout_ms())
+                   .read(find_notes)
+                   .value_or(certificate_notes(certificate, now, *parameters, {}, {}));
   const std::string attached_key = ledger::key_of<v1::NotesRecord>(certificate.number());
   const auto attached =
       call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(attached_key); });
