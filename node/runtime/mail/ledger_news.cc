@@ -77,7 +77,7 @@ WHERE iif(participant = ?1, until IS NOT NULL, ?1 IN (
 /// Selects the certificates and duties for which an event in the log entries from ?1 to before ?2 may have started a
 /// task of participant ?3, unless one of its offices signed an event that is not a correction. kTasksQuery decides
 /// whether the task exists, and the conditions on the certificate only spare that slower query after ordinary events.
-constexpr std::string_view kTaskCausesQuery = R"(
+constexpr const char* kTaskCausesQuery = R"(
 WITH recent AS NOT MATERIALIZED (
   SELECT * FROM events e WHERE log_index >= ?1 AND log_index < ?2
     AND (party <> ?3 OR EXISTS (SELECT 1 FROM keys k WHERE k.key = e.public_key AND k.kind = 'trader'))),
