@@ -38,6 +38,7 @@
 #include "cli/terminal/state_key.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/certificates.pb.h"
+#include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/corrected_fields.h"
 #include "node/ledger/state_key.h"
@@ -85,14 +86,14 @@ std::vector<std::string> fetch_record_notes(const Context& context, const Client
   const TimeMs now{status->ledger_time_ms()};
   const auto parameters = current_parameters(context, config, now);
   if (!parameters) return {};
-  const auto find_notes = [&](const StateReader& state) {
-    const auto importer = ledger::Transaction(state).find<v1::ParticipantRecord>(certificate.importer());
-    return certificate_notes(certificate, now, *parameters, importer.value_or(v1::ParticipantRecord()),
-                             facts::applied_corrections(state, certificate.last_correction()));
-  };
-  auto notes = state_of_any_node(config, context.timeout_ms())
-                   .read(find_notes)
-                   .value_or(certificate_notes(certificate, now, *parameters, {}, {}));
+  // A reader that may not see these records still gets the other notes.
+  v1::ParticipantRecord importer;
+  const auto corrections = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& state) {
+    importer = ledger::Transaction(state).find<v1::ParticipantRecord>(certificate.importer()).value_or(importer);
+    return facts::applied_corrections(state, certificate.last_correction());
+  });
+  auto notes = certificate_notes(certificate, now, *parameters, importer,
+                                 corrections.value_or(std::vector<v1::CorrectionRecord>()));
   const std::string attached_key = ledger::key_of<v1::NotesRecord>(certificate.number());
   const auto attached =
       call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(attached_key); });
