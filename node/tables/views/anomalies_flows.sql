@@ -95,7 +95,8 @@ WHERE certificates >= 20 AND hhi >= 0.25;
 --
 -- The search is breadth-first, because the number of routes is the product of the numbers of sources. SQLite cannot group
 -- the rows of a recursion, so each leg is one row, whose JSON object `reached` maps certificates to carats. The search
--- runs for each row of `odd_returns`, so that conditions on the subject and the period apply before it.
+-- runs for each row of `odd_returns`, so that conditions on the subject and the period apply before it. Nothing can return
+-- to a participant without exports.
 CREATE VIEW a20 AS
 SELECT 'A20' AS indicator, home AS subject, r.quarter AS period, 'round_trip_carats' AS quantity,
        printf('%.2f', trip.value / 100.0) AS value, trip.key || ' came back as ' || r.number AS detail,
@@ -109,14 +110,14 @@ FROM odd_returns r CROSS JOIN json_each((
       FROM (SELECT source, max(drawn) AS centicarats
             FROM (SELECT d.number AS source, min(sum(d.weight_centicarats), coalesce(later.value, 1e18)) AS drawn
                   FROM json_each(reached) later CROSS JOIN certificates c ON c.key = later.key
-                  CROSS JOIN certificates_sources d ON d.key = c.key
-                  WHERE c.exporter <> home AND c.allocated IS NOT 1 GROUP BY d.number, d.key)
-            GROUP BY source)
-      CROSS JOIN certificates s ON s.key = source
-      WHERE r.at <= date(s.shipped, '+91 days') AND (s.exporter = home OR s.basis = 'reexport'))
+                  CROSS JOIN certificates_sources d ON d.key = c.key CROSS JOIN certificates s ON s.key = d.number
+                  WHERE c.exporter <> home AND c.allocated IS NOT 1 AND (s.exporter = home OR s.basis = 'reexport')
+                    AND r.at <= date(s.shipped, '+91 days') GROUP BY d.number, d.key)
+            GROUP BY source))
     FROM legs WHERE leg < 5 AND reached <> '{}'
   )
   SELECT json_group_object(key, centicarats)
   FROM (SELECT c.key, min(max(found.value), c.weight_centicarats) AS centicarats
         FROM legs CROSS JOIN json_each(reached) found CROSS JOIN certificates c ON c.key = found.key
-        WHERE leg > 1 AND c.exporter = home GROUP BY c.key))) trip;
+        WHERE leg > 1 AND c.exporter = home GROUP BY c.key))) trip
+WHERE EXISTS (SELECT 1 FROM certificates WHERE exporter = home);
