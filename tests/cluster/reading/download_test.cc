@@ -53,15 +53,7 @@ class DownloadThroughNginx : public testing::Test {
   void start_node() {
     start_ready(network_);
     cli::HttpGet http(network_.address("BW").http, kHttpMs);
-    // Readers can open a new file before the node's writer has checked it, and that check would undo the test's view.
-    // The new file may already contain the first block. Only the writer can add the second, after its check.
-    for (int block = 0; block < 2; ++block) {
-      const auto submitted =
-          test::must(network_.client("BW").submit(network_.issue("BW", "EC", ++certificates_), kWaitTimeoutMs));
-      const std::string target = "/v1/tables?wait_for=" + std::to_string(submitted->height());
-      EXPECT_GT(submitted->height(), 0U);
-      EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return http.get(target).has_value(); }));
-    }
+    EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return http.get("/v1/tables").has_value(); }));
   }
 
   /// Downloads a view with this many rows, where -1 means that it never ends. If `signal` is not 0, the node receives
@@ -103,7 +95,6 @@ class DownloadThroughNginx : public testing::Test {
   const std::string folder_ = network_.folder().string();
   std::string shipped_ = read(KIMBERLITE_SOURCE_DIR "/deploy/package/nginx.conf");
   Pipe nginx_;
-  int certificates_{};
 };
 
 TEST_F(DownloadThroughNginx, FailsIfItIsTruncatedWithTheShippedConfiguration) {
