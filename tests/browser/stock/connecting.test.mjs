@@ -1,10 +1,12 @@
 // Tests that a government that connects neither loses nor doubles carats, on a network with confidential values.
 import assert from 'node:assert/strict';
+import {writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
 import {fillCertificate} from '../support/certificate_form.mjs';
+import {LocalConsole, selectKey} from '../support/local_console.mjs';
 import {startNetwork} from '../support/network.mjs';
 import * as office from '../support/office.mjs';
 
@@ -31,7 +33,8 @@ before(async () => {
   run(`receipt record ${recorded} --receipt-date 2007-03-05`);
   run(`record AO-0000104 --as IN --origin AO --issue-date 2007-03-02 ${goods}`);
   const offer = join(network.home, 'AO.offer');
-  run(`offer AO --name Angola --role both --trader AO-TRADER-01 --lot OPEN-AO:BW:40.00 --out ${offer}`);
+  const lots = '--lot OPEN-AO:BW:40.00 --lot OWN-AO:AO:5.00';
+  run(`offer AO --name Angola --role both --trader AO-TRADER-01 ${lots} --out ${offer}`);
   run(`participant admit AO --offer ${offer} --decision D-1 --propose MO-1 --as BW`);
   for (const code of ['BW', 'EC', 'IN']) run(`motion support MO-1 --as ${code}`);
   run('clock advance 2007-03-20T08:00:00Z');
@@ -44,8 +47,10 @@ before(async () => {
 after(() => browser?.close());
 
 test('goods that may be in the opening stock are marked among the arrivals, and cause a warning', async () => {
+  office.send('AO', {action: 'cert.note', number: underWay, text: 'part of OPEN-AO'});
   await browser.visit(`http://${network.nodes.IN}/today?list=arrivals`);
   await browser.see('Check opening stock');
+  await browser.see('part of OPEN-AO');
   assert.doesNotMatch(await browser.text(), /Waiting/, 'the shipment names no trader');
   await browser.find(`a[href="/events/receipt.confirm/${underWay}"]`);
   assert.match(
@@ -116,4 +121,27 @@ test('goods that arrived before connecting remain a task after their confirmatio
   await browser.visit(`http://${network.nodes.IN}/today?list=other`);
   await browser.see('Imports that may count twice in your stock');
   await browser.see('40.00 ct, OPEN-AO');
+});
+
+test('a write-off of several certificates is quoted, and the advised note confirms it', async (context) => {
+  const cause = `${underWay},AO-0000202`;
+  run(`stock write-off never_there --as AO --carats 40 --source OPEN-AO:40 --id AO-W1 --cause ${cause}`);
+  const register = join(network.home, 'exports.csv');
+  writeFileSync(
+      register,
+      'Certificate number,Date of issue,Destination,Country of origin,Carats,Value in US dollars,Parcels,HS code,' +
+          'basis,late_cause\nAO-0000202,2007-03-06,IN,AO,5.00,900.00,1,710231,production,paper');
+  await browser.visit(`http://${network.nodes.IN}/today?list=other`);
+  await browser.see(`AO-W1 (40.00 ct): "${cause}"; "part of OPEN-AO"`);
+  const [, phrase] = /“([^”]*) ID”/.exec(await browser.text());
+  office.send('AO', {action: 'cert.note', number: underWay, text: `${phrase} AO-W1`});
+  assert.deepEqual(await rows('today?duty_id=stock_to_settle'), []);
+
+  const localConsole = await LocalConsole.start();
+  context.after(() => localConsole.end());
+  await localConsole.enter(browser);
+  await selectKey(browser, 'AO · AO-AUTHORITY');
+  await browser.press('Import spreadsheet');
+  await browser.chooseFile('#register', register);
+  await browser.see(`AO-W1: "${cause}"`);
 });
