@@ -103,7 +103,7 @@ add_custom_command(
   DEPENDS console/generate ${console_schemas} ../proto/genesis/parameter_defaults.h ../proto/rules_features.h
           api/http/company_names.cc api/openapi/openapi.cc api/openapi/schemas/ledger.json api/openapi/table_schemas.cc
           facts/phase.h tables/audiences.h tables/custody/holdings_table.cc tables/origins/origin_filters.cc
-          tables/query.h
+          tables/query.h facts/stock_statements.cc
   COMMENT "Generating the console's types and constants"
   VERBATIM)
 add_custom_command(

@@ -7,16 +7,23 @@
 #include "proto/base/formats.h"
 
 namespace kimberlite::facts {
+namespace {
+
+// node/console/generate passes these on to the web console.
+constexpr std::string_view kIncludedPhrase = "in opening stock";
+constexpr std::string_view kExcludedPhrase = "not in opening stock";
+constexpr std::string_view kCoveredPhrase = "written off as ";
+
+}  // namespace
 
 std::string stock_statement_in(std::string_view note) {
   std::string text(note);
   absl::RemoveExtraAsciiWhitespace(&text);
   if (text.ends_with('.')) text.pop_back();
   const std::string phrase = absl::AsciiStrToLower(text);
-  if (phrase == "in opening stock") return "included";
-  if (phrase == "not in opening stock") return "excluded";
-  constexpr std::string_view kWrittenOff = "written off as ";
-  const std::string id = phrase.starts_with(kWrittenOff) ? text.substr(kWrittenOff.size()) : "";
+  if (phrase == kIncludedPhrase) return "included";
+  if (phrase == kExcludedPhrase) return "excluded";
+  const std::string id = phrase.starts_with(kCoveredPhrase) ? text.substr(kCoveredPhrase.size()) : "";
   return is_record_id(id) ? "written_off:" + id : "";
 }
 

@@ -85,7 +85,7 @@ RowBatch& add_report_findings(RowBatch& row, const Message& record) {
 }
 
 RowBatch& add_stock_statement(RowBatch& row, const Message& note) {
-  return row.add(facts::stock_statement_in(static_cast<const v1::EvidenceNote&>(note).text()));
+  return row.add(facts::stock_statement_in(static_cast<const v1::CertificateNote&>(note).text()));
 }
 
 /// The value is a JSON array.
@@ -105,8 +105,8 @@ constexpr FactColumn kFactColumns[] = {
     {"certificates", "report_findings", "TEXT", add_report_findings},
     {"corrections", "before_export_date", "TEXT", add_day<before_correction, ledger::day_of_shipment, format_date>},
     {"corrections", "before_import_date", "TEXT", add_day<before_correction, ledger::day_of_receipt, format_date>},
+    {"event_cert_note", "stock_statement", "TEXT", add_stock_statement},
     {"lots", "left_centicarats", "INTEGER", add_remaining<v1::LotRecord>},
-    {"notes_notes", "stock_statement", "TEXT", add_stock_statement},
     {"write_offs", "named_numbers", "TEXT", add_named_numbers},
 };
 static_assert(std::ranges::is_sorted(kFactColumns, {}, &FactColumn::table));

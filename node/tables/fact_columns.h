@@ -18,7 +18,7 @@ struct FactColumn {
   std::string_view table;
   std::string_view name;
   std::string_view sql_type;
-  /// Appends one value. The message is the record, or its list entry if the table holds a list.
+  /// Appends one value. The message is the table's record or event.
   RowBatch& (*add)(RowBatch& row, const google::protobuf::Message& message);
 };
 

@@ -15,7 +15,7 @@ import {moment, optionalText, participantName, translate} from '../words/words';
 
 import {isFileDigest, withFileChooser} from './file_input';
 import {FormContext, Input, Slot} from './input_types';
-import {partnerChoices, recentTraders, sourceChoices, suggest, Suggestion} from './suggestions';
+import {partnerChoices, recentTraders, sourceChoices, stockStatements, suggest, Suggestion} from './suggestions';
 
 /// A choice among more values than this is a drop-down list.
 const radiosMax = 4;
@@ -104,6 +104,7 @@ function countryNotice(context: FormContext, field: Field, typed: string): strin
 async function suggestionsFor({ledger, event, current}: FormContext, field: Field): Promise<Suggestion[]> {
   if (isCountry(field) || field.form === 'party') return partnerChoices(ledger, event, field);
   if (field.form === 'source_number') return sourceChoices(ledger);
+  if (event === 'cert.note' && field.name === 'text') return stockStatements();
   if (field.name === 'exporter_trader') return recentTraders(ledger, 'exporter');
   if (field.name !== 'importer_trader') return [];
   // An event without the field `importer` is signed by the importer.

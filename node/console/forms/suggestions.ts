@@ -1,4 +1,6 @@
 // Suggests values for text fields: the most recent trading partners and traders first.
+import {stockPhrases} from 'generated/rules';
+
 import {loadCompanyNames, Side} from '../api/company_names';
 import {Ledger, Query, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
@@ -66,6 +68,12 @@ export async function recentTraders(ledger: Ledger, side: Side, partner?: string
 export async function sourceChoices(ledger: Ledger): Promise<Suggestion[]> {
   const stock = await ledger.query('stock', {participant: ledger.key?.party ?? '', order: 'since', limit: stockMax});
   return stock.filter(({frozen}) => !frozen).map((row) => [String(row['source']), carats(row['left_centicarats'])]);
+}
+
+/// Returns the exact notes that settle whether goods are in the opening stock.
+export function stockStatements(): Suggestion[] {
+  return (['excluded', 'included', 'covered'] as const)
+      .map((name) => [stockPhrases[name], translate(`stock_phrase_${name}`)]);
 }
 
 let listsMade = 0;

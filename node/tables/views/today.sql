@@ -59,11 +59,12 @@ WHERE ship_date < opened AND holder = c.importer AND (
   EXISTS (SELECT 1 FROM certificates_origins o WHERE o.key = c.key
             AND (o.value = l.origin OR o.value IN (SELECT value FROM lots_origins d WHERE d.key = l.key))));
 
--- Each party's latest note on a certificate that is a statement, as facts::stock_statement_in() reads it.
+-- Each party's latest note on a certificate that is a statement, as facts::stock_statement_in() reads it. The record
+-- keeps only a party's last few notes, so this view reads the events.
+CREATE INDEX notes_with_statement ON event_cert_note (number) WHERE stock_statement <> '';
 CREATE VIEW stock_statements AS
-SELECT key, "by", at, stock_statement FROM notes_notes n
-WHERE stock_statement <> '' AND NOT EXISTS (
-  SELECT 1 FROM notes_notes l WHERE l.key = n.key AND l.entry > n.entry AND l."by" = n."by" AND l.stock_statement <> '');
+SELECT n.number AS key, party AS "by", at, stock_statement, max(printf('%020d %010d', log_index, position)) AS place
+FROM event_cert_note n CROSS JOIN events USING (log_index, position) WHERE stock_statement <> '' GROUP BY n.number, party;
 
 -- The receipts from before the importer joined, with the first ten lots that may also hold their goods, and the weight
 -- that is not yet written off. A receipt that bears the date of its entry does not show when the goods arrived. An
@@ -79,7 +80,7 @@ WITH mentions AS (
   WHERE w.kind = 'never_there' AND w.cancelled IS NOT 1 AND +importer = participant AND +state IN states_in(received)
     AND (c.key = n.value OR c.key BETWEEN n.value || '-' || participant AND n.value || '-' || participant || '9')
 ), receipts AS (
-  SELECT c.key, importer, exporter, s.at, stock_statement, received_centicarats - total(m.weight) FILTER (WHERE is_clear) AS rest,
+  SELECT c.key, importer, exporter, place, stock_statement, received_centicarats - total(m.weight) FILTER (WHERE is_clear) AS rest,
          total(m.weight) FILTER (WHERE NOT is_clear AND stock_statement = 'written_off:' || m.id) AS shared,
          group_concat(printf('; %s (%.2f ct): "%s"', m.id, m.weight / 100.0, m.cause), '') FILTER (WHERE NOT is_clear) AS unclear
   FROM opening_days CROSS JOIN certificates c INDEXED BY certificates_received_by_importer
@@ -92,7 +93,7 @@ WITH mentions AS (
 )
 SELECT key, importer, exporter, unclear,
        (SELECT group_concat(lot, ', ') FROM (SELECT lot FROM shipments_in_declared_stock s WHERE s.key = r.key LIMIT 10)) AS lots,
-       min(rest, sum(rest) OVER (PARTITION BY stock_statement, shared ORDER BY julianday(at), key) - shared) AS open_centicarats
+       min(rest, sum(rest) OVER (PARTITION BY stock_statement, shared ORDER BY place, key) - shared) AS open_centicarats
 FROM receipts r;
 
 -- The duties of participants and experts about certificates. The view `duties` maps each certificate state to a duty,
@@ -137,7 +138,7 @@ WITH now AS (
          due, iif(unconnected, party, partner), iif(unconnected AND NOT is_receipt, 'on behalf of ' || party, NULL)
   FROM steps LEFT JOIN participants p ON p.key = party
   -- Without write-offs, no event closes such a shipment without adding carats, so the importer's statement ends the duty.
-  WHERE CASE WHEN EXISTS (SELECT 1 FROM stock_statements s WHERE s.key = steps.key AND s."by" = party AND stock_statement = 'included')
+  WHERE CASE WHEN party || steps.key IN (SELECT "by" || key FROM stock_statements WHERE stock_statement = 'included')
              THEN duty_id <> 'stock_to_compare' OR (SELECT has_write_offs FROM rules_features) ELSE 1 END
   UNION ALL
   SELECT a.value, duty_id, c.key, expiry_date, exporter, NULL

@@ -110,7 +110,7 @@ TEST_F(StockToSettle, ProseIsQuotedAndOnlyTheImportersLatestStatementCounts) {
   EXPECT_EQ(tasks("remarks"), Lines{R"(10.00 ct, OPEN-IN; "These goods ARE part of OPEN-IN.")"});
   EXPECT_EQ(tasks(R"(next GLOB '*"not in opening stock"*"written off as ID"*')"), Lines{"1"});
   note(kNumber, "not in opening stock");
-  note(kNumber, "invoice filed");
+  for (const char* text : {"invoice", "waybill", "photos", "packing list", "licence"}) note(kNumber, text);
   EXPECT_EQ(open_carats(), Lines{});
   note(kNumber, "in opening stock");
   EXPECT_EQ(open_carats(), Lines{"BW-0000001 10"});
