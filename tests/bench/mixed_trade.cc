@@ -89,7 +89,7 @@ CREATE TEMP TABLE planned_draws (i INTEGER, entry, source INTEGER, amount);
 constexpr const char* kMixingRecordsSql = R"(
 CREATE TEMP VIEW plan AS
 SELECT p.*, printf('%s-%07d', e.code, serial) AS number, e.code AS exporter, r.code AS importer,
-       e.code || '-' || (p.i % 7) AS area, depth = 0 AND p.i % 9 = 0 AS has_note,
+       e.code || '-' || (p.i % 7) AS area, depth = 0 AND p.i % 9 = 0 AS has_note, 1000 + p.i * 7919 % 1999 AS dimes,
        strftime('%Y-%m-%dT%H:%M:%SZ', 1167609600 + p.i * 3652 * 86400 / (SELECT max(i) FROM planned), 'unixepoch') AS at
 FROM planned p CROSS JOIN codes e ON e.i = sender CROSS JOIN codes r ON r.i = receiver;
 INSERT INTO certificates (key, number, state, exporter, importer, issuing_body, receiving_body, exporter_trader,
@@ -99,8 +99,8 @@ INSERT INTO certificates (key, number, state, exporter, importer, issuing_body, 
 SELECT number, number, 'confirmed', exporter, importer, exporter || '-AUTHORITY', importer || '-AUTHORITY',
   'T' || (i % 97), 'T' || (i % 89), iif(depth = 0, 'production', 'reexport'),
   (SELECT code FROM codes WHERE 1 << codes.i = origins), iif(depth = 0 AND NOT has_note, area, NULL), 0, allocated,
-  'exporter', printf('%064d', i), date(at), date(at, '+60 days'), at, at, at, at, 1, weight, weight * 100, weight,
-  weight * 100, drawn, iif(i % 10 = 0, 0, weight - drawn)
+  'exporter', printf('%064d', i), date(at), date(at, '+60 days'), at, at, at, at, 1, weight, weight * dimes / 10,
+  weight, weight * dimes / 10, drawn, iif(i % 10 = 0, 0, weight - drawn)
 FROM plan;
 INSERT INTO certificates_origins
 SELECT number, unicode(code) * 100 + unicode(substr(code, 2)), code FROM plan CROSS JOIN codes WHERE origins >> codes.i & 1;

@@ -14,6 +14,7 @@
 #include "node/tables/row_filter.h"
 #include "proto/base/assert.h"
 #include "tests/bench/studies.h"
+#include "tests/unit/tables/handmade_facts.h"
 #include "tests/world/temporary_folder.h"
 
 namespace kimberlite::bench {
@@ -89,11 +90,14 @@ std::string fill_trace_tables(const std::filesystem::path& file, std::size_t siz
   for (const tables::SchemaObject& object : tables::expected_schema())
     if (object.kind == "trigger" || object.kind == "index")
       must_run(database, "DROP " + object.kind + " " + object.name);
-  must_run(database, absl::StrReplaceAll(kTraceLedgerSql, {{"{size}", std::to_string(size)},
-                                                           {"{step}", std::to_string(size / (kAncestors + 1))},
-                                                           {"{ancestors}", std::to_string(kAncestors)},
-                                                           {"{width}", std::to_string(kTracedPerLevel)},
-                                                           {"{weight}", std::to_string(kTracedCenticarats)}}));
+  {
+    const tables::HandmadeFacts facts(database);
+    must_run(database, absl::StrReplaceAll(kTraceLedgerSql, {{"{size}", std::to_string(size)},
+                                                             {"{step}", std::to_string(size / (kAncestors + 1))},
+                                                             {"{ancestors}", std::to_string(kAncestors)},
+                                                             {"{width}", std::to_string(kTracedPerLevel)},
+                                                             {"{weight}", std::to_string(kTracedCenticarats)}}));
+  }
   KIMBERLITE_ASSERT(tables::apply_schema(database, tables::expected_schema()), "the indexes can be built");
   must_run(database, "COMMIT; PRAGMA journal_mode = WAL");
   auto last = database.prepare("SELECT number FROM traced ORDER BY ancestor DESC LIMIT 1").value();

@@ -40,8 +40,7 @@ CREATE VIEW a07 AS
 WITH places AS (
   SELECT exporter, basis, carat_cents / 10 AS dimes, sum(certificates) OVER (PARTITION BY exporter, basis) AS n,
          sum(certificates) OVER (PARTITION BY exporter, basis ORDER BY carat_cents) - certificates AS cheaper, certificates
-  FROM odd_prices WHERE carat_cents >= 0 AND (exporter, basis) IN (  -- Prices that are all alike have no outlier.
-    SELECT exporter, basis FROM odd_prices GROUP BY exporter, basis HAVING max(carat_cents) + 10 > 4 * min(carat_cents))
+  FROM odd_prices WHERE carat_cents >= 0
 ), middle AS (  -- The exact median, found within its price bucket of a tenth of a dollar.
   SELECT exporter, basis, n, avg(price) AS median
   FROM (SELECT p.exporter, p.basis, n, value_cents * 1.0 / weight_centicarats AS price,
