@@ -107,7 +107,7 @@ Error error_of(sqlite3* database, std::string_view where) {
   const int code = sqlite3_errcode(database) & 0xff;
   if (code == SQLITE_INTERRUPT)
     return {Reason::OVERLOADED, std::string(where), "the query took too long",
-            "Narrow it, for example to one participant."};
+            "Narrow it with a further condition, or ask for fewer rows."};
   // SQLITE_ERROR means that the statement failed, for example by an integer overflow, and that the file is intact.
   if (code == SQLITE_ERROR) return {Reason::BAD_REQUEST, std::string(where), sqlite3_errmsg(database)};
   const bool corrupt = code == SQLITE_CORRUPT || code == SQLITE_NOTADB;

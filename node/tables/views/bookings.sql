@@ -27,10 +27,9 @@ LEFT JOIN event_receipt_acknowledge a USING (log_index, position)
 WHERE action IN ('cert.issue', 'cert.correct', 'receipt.confirm', 'receipt.acknowledge');
 
 -- The supplements that counted apart from their receipt just before each applied correction.
--- Amounts are capped as in the view `counted`.
 CREATE VIEW earlier_supplements AS
-SELECT key AS number, correction, entry, at, receipt_date, min(centicarats, 1000000000000) AS centicarats,
-       min(cents, 1000000000000) AS cents, received_on(x) AS day
+SELECT key AS number, correction, entry, at, receipt_date, capped(centicarats) AS centicarats,
+       capped(cents) AS cents, received_on(x) AS day
 FROM corrected_supplements x INDEXED BY supplements_by_correction
 WHERE id IS NOT NULL
    OR NOT EXISTS (SELECT 1 FROM corrected_supplements y INDEXED BY supplements_ended
@@ -39,34 +38,34 @@ WHERE id IS NOT NULL
 -- The goods behind each late booking. A correction has the figures of the bookings that it reversed. For other reversed
 -- bookings, they are those that had been stated when the quarter closed. A replacement takes over the bookings of the
 -- lost certificate, so it needs that one's events too. The carats of an undated supplement that is not reversed stay
--- where the view `flows` counts them. Weights are capped as in the view `counted`.
+-- where the view `flows` counts them.
 CREATE VIEW late_goods AS
 SELECT l.participant, l.flow, booked, reversed, NOT is_supplement AS certificates,
        coalesce(goods, (SELECT quarter_of(day) FROM stated_weights s
                         WHERE s.number = l.key AND s.flow = 'import' AND l.flow = 'import' AND at < closes
                         ORDER BY is_acknowledgement, log_index DESC, position DESC LIMIT 1), booked) AS goods,
-       min(CASE WHEN delivery <> '' THEN delivery_centicarats
-                WHEN is_corrected AND l.flow = 'export' THEN k.before_weight_centicarats
-                WHEN is_corrected THEN iif(is_supplement, 0, k.before_received_centicarats) + iif(is_supplement, 1, -1) *
-                  (SELECT coalesce(sum(s.centicarats), 0) FROM earlier_supplements s
-                   WHERE s.number = l.key AND s.correction = l.correction AND (NOT is_supplement OR
-                     (s.receipt_date IS NULL AND quarter_of(at) = booked)))
-                WHEN is_supplement AND reversed = '' THEN 0
-                WHEN is_supplement THEN
-                  (SELECT sum(min(weight_centicarats, 1000000000000))
-                   FROM events e JOIN event_receipt_supplement USING (log_index, position)
-                   WHERE e.number = l.key AND quarter_of(at) = booked
-                     AND NOT EXISTS (SELECT 1 FROM events u
-                                     WHERE u.number = l.key AND u.action IN ('receipt.withdraw', 'cert.amend_record')
-                                       AND (u.log_index, u.position) > (e.log_index, e.position) AND u.at < closes))
-                WHEN reversed <> '' THEN
-                  (WITH RECURSIVE chain(link) AS (SELECT l.key UNION SELECT o.replaces FROM chain JOIN certificates o ON o.key = link)
-                   SELECT centicarats FROM chain CROSS JOIN stated_weights s
-                   WHERE s.number = link AND s.flow = l.flow AND at < closes
-                   ORDER BY is_acknowledgement, log_index DESC, position DESC LIMIT 1)
-                WHEN l.flow = 'export' THEN c.weight_centicarats
-                ELSE received_centicarats - (SELECT coalesce(sum(s.weight_centicarats), 0) FROM supplements s
-                                             WHERE s.number = l.key) END, 1000000000000) AS centicarats
+       capped(CASE WHEN delivery <> '' THEN delivery_centicarats
+                   WHEN is_corrected AND l.flow = 'export' THEN k.before_weight_centicarats
+                   WHEN is_corrected THEN iif(is_supplement, 0, k.before_received_centicarats) + iif(is_supplement, 1, -1) *
+                     (SELECT coalesce(sum(s.centicarats), 0) FROM earlier_supplements s
+                      WHERE s.number = l.key AND s.correction = l.correction AND (NOT is_supplement OR
+                        (s.receipt_date IS NULL AND quarter_of(at) = booked)))
+                   WHEN is_supplement AND reversed = '' THEN 0
+                   WHEN is_supplement THEN
+                     (SELECT sum(capped(weight_centicarats))
+                      FROM events e JOIN event_receipt_supplement USING (log_index, position)
+                      WHERE e.number = l.key AND quarter_of(at) = booked
+                        AND NOT EXISTS (SELECT 1 FROM events u
+                                        WHERE u.number = l.key AND u.action IN ('receipt.withdraw', 'cert.amend_record')
+                                          AND (u.log_index, u.position) > (e.log_index, e.position) AND u.at < closes))
+                   WHEN reversed <> '' THEN
+                     (WITH RECURSIVE chain(link) AS (SELECT l.key UNION SELECT o.replaces FROM chain JOIN certificates o ON o.key = link)
+                      SELECT centicarats FROM chain CROSS JOIN stated_weights s
+                      WHERE s.number = link AND s.flow = l.flow AND at < closes
+                      ORDER BY is_acknowledgement, log_index DESC, position DESC LIMIT 1)
+                   WHEN l.flow = 'export' THEN c.weight_centicarats
+                   ELSE received_centicarats - (SELECT coalesce(sum(s.weight_centicarats), 0) FROM supplements s
+                                                WHERE s.number = l.key) END) AS centicarats
 FROM late_bookings l CROSS JOIN certificates c USING (key)
 CROSS JOIN closing_totals t ON t.key = l.participant || '-' || l.flow || '-' || booked
 LEFT JOIN corrections k ON k.key = l.correction;

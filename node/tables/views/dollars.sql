@@ -14,17 +14,16 @@ SELECT * FROM earlier;
 -- end, when it was `final`. Each applied correction ends a version of its shipment. A shipment counts only once for a
 -- participant: in the first version that was in force when its own quarter became final. A replacement continues the
 -- versions of the lost certificate. A supplement has versions of its own, but is no certificate.
--- Amounts are capped as in the view `counted`.
 CREATE VIEW corrected_dollars AS
 WITH versions(certificates, number, until, place, exporter, importer, shipped, export_date, cents, received, import_date,
               received_cents) AS (
   SELECT 1, s.number, ended, CAST(substr(k.key, length(k.about) + 3) AS INTEGER), before_exporter, before_importer, before_shipped, before_export_date,
-         before_value_cents, before_received, before_import_date, min(before_received_value_cents, 1000000000000) -
+         before_value_cents, before_received, before_import_date, capped(before_received_value_cents) -
            (SELECT coalesce(sum(cents), 0) FROM earlier_supplements x WHERE x.number = k.about AND x.correction = k.key)
   FROM corrected_shipments s CROSS JOIN corrections k USING (about) WHERE +state = 'applied' AND before_state IS NOT NULL
   UNION ALL
   SELECT 1, key, '~', NULL, exporter, importer, shipped, export_date, value_cents, received, import_date,
-         min(received_value_cents, 1000000000000) -
+         capped(received_value_cents) -
            (SELECT coalesce(sum(x.value_cents), 0) FROM supplements x WHERE x.number = c.key)
   FROM certificates c WHERE key IN (SELECT number FROM corrected_shipments)
   UNION ALL
@@ -39,7 +38,7 @@ WITH versions(certificates, number, until, place, exporter, importer, shipped, e
   FROM (SELECT certificates, number, flow, until, iif(flow = 'export', exporter, importer) AS participant,
                iif(flow = 'export', importer, exporter) AS partner, iif(flow = 'export', shipped, received) AS entered,
                iif(flow = 'export', export_date, import_date) AS day,
-               iif(flow = 'export', min(cents, 1000000000000), received_cents) AS cents,
+               iif(flow = 'export', capped(cents), received_cents) AS cents,
                lag(until, 1, '') OVER (PARTITION BY number, flow ORDER BY until, place) AS since
         FROM versions, (SELECT 'export' AS flow UNION ALL SELECT 'import'))
   WHERE entered IS NOT NULL
@@ -68,13 +67,13 @@ CREATE VIEW dollars AS
 WITH RECURSIVE backdated AS (
   SELECT * FROM certificates INDEXED BY certificates_backdated
   WHERE julianday(shipped) - julianday(ship_date) > 90 OR julianday(received) - julianday(receipt_date) > 90
-), omitted AS (  -- Amounts are capped as in the view `counted`.
+), omitted AS (
   SELECT *, quarter_of(day) AS quarter
   FROM (SELECT key AS number, exporter AS participant, importer AS partner, 'export' AS flow, ship_date AS day,
-               shipped AS entered, min(value_cents, 1000000000000) AS cents
+               shipped AS entered, capped(value_cents) AS cents
         FROM backdated WHERE state <> 'replaced'
         UNION ALL
-        SELECT key, importer, exporter, 'import', receipt_date, received, min(received_value_cents, 1000000000000) -
+        SELECT key, importer, exporter, 'import', receipt_date, received, capped(received_value_cents) -
                (SELECT coalesce(sum(s.value_cents), 0) FROM supplements s WHERE s.number = b.key)
         FROM backdated b)
   WHERE entered >= date(end_of_quarter(quarter_of(day)), '3 months')
@@ -102,7 +101,7 @@ WITH RECURSIVE backdated AS (
   SELECT * FROM (
     SELECT c.importer AS participant, c.exporter AS partner, e.action = 'receipt.confirm' AS certificates,
            received_on(r) AS day, e.at AS entered,
-           min(coalesce(r.value_cents, s.value_cents), 1000000000000) AS cents,
+           capped(coalesce(r.value_cents, s.value_cents)) AS cents,
            (SELECT iif(u.action = 'receipt.withdraw', NULL, u.at) FROM events u
             WHERE u.number = e.number AND u.action IN ('cert.amend_record', 'cert.void_record', 'receipt.withdraw')
               AND (u.log_index, u.position) > (e.log_index, e.position)

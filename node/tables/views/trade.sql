@@ -21,11 +21,11 @@ FROM described_certificates
 WHERE shipped IS NOT NULL AND state <> 'replaced';
 
 -- The supplements (goods that arrived after the receipt was confirmed) of each certificate. Supplements to a receipt
--- that was since removed, or that a correction merged or removed, are excluded. Amounts are capped as in the view `counted`,
--- to prevent overflow. Before rules version 5, a supplement has no date, and only its event has its figures.
+-- that was since removed, or that a correction merged or removed, are excluded. Before rules version 5, a
+-- supplement has no date, and only its event has its figures.
 CREATE VIEW supplements AS
-SELECT number, at, min(weight_centicarats, 1000000000000) AS weight_centicarats,
-       min(value_cents, 1000000000000) AS value_cents, id, receipt_date,
+SELECT number, at, capped(weight_centicarats) AS weight_centicarats,
+       capped(value_cents) AS value_cents, id, receipt_date,
        quarter_of(received_on(supplement)) AS quarter, entry
 FROM (
   SELECT key AS number, entered AS at, weight_centicarats, value_cents, id, receipt_date, id || ' ' || entered AS entry
@@ -120,7 +120,7 @@ FROM (
     SELECT partner, participant, quarter, NULL, NULL, NULL, certificates, centicarats, cents, 0, 0, 0
     FROM flows WHERE flow = 'import'
     UNION ALL
-    SELECT exporter, importer, quarter, NULL, NULL, NULL, NULL, NULL, NULL, 1, min(weight_centicarats, 1000000000000),
+    SELECT exporter, importer, quarter, NULL, NULL, NULL, NULL, NULL, NULL, 1, capped(weight_centicarats),
            days_awaited > (SELECT confirmation_clock_days FROM parameters_now)
     FROM exports WHERE unconfirmed
   )

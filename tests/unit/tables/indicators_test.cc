@@ -1,5 +1,9 @@
 // Tests each anomaly indicator on a few handmade rows: it must compute the defined value, and ignore cases just below
 // its threshold.
+#include <algorithm>
+#include <variant>
+#include "kimberlite/v1/state.pb.h"
+#include "node/tables/fact_columns.h"
 #include "tests/unit/tables/handmade_tables.h"
 #include "tests/unit/tables/recompute_counters.h"
 
@@ -256,17 +260,25 @@ TEST_F(IndicatorsTest, A31NeedsWhoseOffersHaveLapsed) {
 
 TEST_F(IndicatorsTest, A32AndA33ImportersReports) {
   run("UPDATE network SET parameters_tolerance_basis_points = 50");
-  const auto acknowledged = [&](const std::string& day, int intact, int centicarats) {
+  const auto acknowledged = [&](const std::string& day, bool intact, int reported, int confirmed = 80'000) {
+    v1::CertificateRecord record;
+    record.set_state(v1::CERTIFICATE_STATE_CONFIRMED);
+    record.set_weight_centicarats(80'000);
+    record.set_received_centicarats(confirmed);
+    record.mutable_acknowledgement()->set_seals_intact(intact);
+    record.mutable_acknowledgement()->set_weight_centicarats(reported);
+    RowBatch findings(1);
+    std::ranges::find(fact_columns("certificates"), "report_findings", &FactColumn::name)->add(findings, record);
     std::string number = certificate(day, 80'000, 1);
-    change(number, "acknowledgement_at = received, acknowledgement_seals_intact = " + std::to_string(intact) +
-                       ", acknowledgement_weight_centicarats = " + std::to_string(centicarats));
+    change(number, absl::StrCat("acknowledgement_at = received, acknowledgement_weight_centicarats = ", reported,
+                                ", received_centicarats = ", confirmed, ", report_findings = '",
+                                std::string(std::get<std::string_view>(findings.value(0, 0))), "'"));
     return number;
   };
-  acknowledged("2007-01-10", 1, 79'600);  // This weight is just within the tolerance.
-  const std::string opened = acknowledged("2007-02-01", 0, 80'000);
-  const std::string light = acknowledged("2007-05-01", 1, 8'000);
-  const std::string disagreed = acknowledged("2007-08-01", 1, 80'000);
-  change(disagreed, "received_centicarats = 64000");
+  acknowledged("2007-01-10", true, 79'600);  // This weight is just within the tolerance.
+  const std::string opened = acknowledged("2007-02-01", false, 80'000);
+  const std::string light = acknowledged("2007-05-01", true, 8'000);
+  const std::string disagreed = acknowledged("2007-08-01", true, 80'000, 64'000);
   EXPECT_EQ(found("A32"), Lines{opened + " 2007Q1 1"});
   EXPECT_EQ(found("A33"), (Lines{light + " 2007Q2 -90.00", disagreed + " 2007Q3 25.00"}));
 }
