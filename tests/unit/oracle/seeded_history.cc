@@ -84,7 +84,7 @@ void make_trouble(Offices& offices, test::RandomSource& random) {
   for (int count = 0; count < kTroublesPerPeriod; ++count) {
     if (random.one_in(6)) offices.begin_day(offices.world().today() + 1);
     std::vector<v1::CertificateRecord> certificates = offices.world().state().certificates();
-    std::ranges::stable_sort(certificates, {}, &v1::CertificateRecord::issued_ms);
+    std::ranges::sort(certificates, {}, &v1::CertificateRecord::issued_ms);
     const std::string trouble = random.pick(kTroubles);
     for (int tried = 0; tried < kCertificatesPerTroubleMax; ++tried)
       if (try_trouble(offices, trouble, tried == 0 ? random.pick_recent(certificates) : random.pick(certificates),
