@@ -36,6 +36,10 @@ const v1::CertificateRecord& before_correction(const Message& record) {
   return static_cast<const v1::CorrectionRecord&>(record).before().certificate();
 }
 
+const v1::CertificateRecord& after_correction(const Message& record) {
+  return static_cast<const v1::CorrectionRecord&>(record).after().certificate();
+}
+
 RowBatch& add_phase(RowBatch& row, const Message& record) {
   for (const auto& [state, phase] : facts::kPhases)
     if (state == as_certificate(record).state()) return row.add(phase);
@@ -105,6 +109,8 @@ constexpr FactColumn kFactColumns[] = {
     {"certificates", "report_findings", "TEXT", add_report_findings},
     {"corrections", "before_export_date", "TEXT", add_day<before_correction, ledger::day_of_shipment, format_date>},
     {"corrections", "before_import_date", "TEXT", add_day<before_correction, ledger::day_of_receipt, format_date>},
+    {"corrections", "after_export_date", "TEXT", add_day<after_correction, ledger::day_of_shipment, format_date>},
+    {"corrections", "after_import_date", "TEXT", add_day<after_correction, ledger::day_of_receipt, format_date>},
     {"event_cert_note", "stock_statement", "TEXT", add_stock_statement},
     {"lots", "left_centicarats", "INTEGER", add_remaining<v1::LotRecord>},
     {"write_offs", "named_numbers", "TEXT", add_named_numbers},

@@ -3,7 +3,7 @@
 import {stepKindNames} from 'generated/enums';
 import {Since} from 'generated/rules';
 
-import {AssessedRecords, concern, concernOfEvent, isCertificateId, isConfirmed, isUnderWay, originNames, originsOf, ProvenConcern, unavailable} from './assessed_records';
+import {AssessedRecords, concern, concernOfEvent, isCertificateId, isConfirmed, isUnderWay, originNames, originsOf, ProvenConcern, unavailable, usedCenticarats} from './assessed_records';
 import {amountOf} from './decode';
 import {Message} from './reader';
 import {toHex} from './wire';
@@ -17,9 +17,9 @@ const checkUntilConfirmed = (certificate: Message) =>
     isUnderWay(certificate) || certificate['unchecked'] ? 'check' : 'note';
 
 function frozenCenticarats(certificate: Message): number {
-  const {unattestedCenticarats: unattested, weightCenticarats, receivedCenticarats, drawnCenticarats} = certificate;
+  const {unattestedCenticarats: unattested, weightCenticarats, receivedCenticarats} = certificate;
   if (unattested === 0 || isUnderWay(certificate)) return unattested;
-  return receivedCenticarats - Math.max(weightCenticarats - unattested, drawnCenticarats);
+  return receivedCenticarats - Math.max(weightCenticarats - unattested, usedCenticarats(certificate));
 }
 
 export class Corrections {

@@ -63,7 +63,8 @@ WHERE +state IN states_in(unshipped, under_way, received)
   AND (l.origin = 'unknown' OR l.origin IN (SELECT value FROM added_origins_origins))
 GROUP BY l.number;
 
--- The quarters in which each corrected certificate counts or has counted, with the time of the change.
+-- The quarters in which a certificate counted before and after each correction, with its time. A step that is entered
+-- again later is an ordinary late entry.
 CREATE VIEW odd_corrected_quarter AS
 SELECT number, participant, flow, quarter_of(day) AS period, changed
 FROM (
@@ -77,11 +78,9 @@ FROM (
   FROM certificate_corrections k CROSS JOIN corrected_supplements x INDEXED BY supplements_by_correction
     ON x.key = about AND x.correction = k.key
   UNION ALL
-  SELECT about, exporter, 'export', export_date, max(ended, shipped)
-  FROM certificate_corrections CROSS JOIN certificates c ON c.key = about
+  SELECT about, after_exporter, 'export', after_export_date, ended FROM certificate_corrections
   UNION ALL
-  SELECT about, importer, 'import', import_date, max(ended, received)
-  FROM certificate_corrections CROSS JOIN certificates c ON c.key = about
+  SELECT about, after_importer, 'import', after_import_date, ended FROM certificate_corrections
 )
 WHERE day IS NOT NULL;
 CREATE VIEW odd_corrected_quarters_counted AS

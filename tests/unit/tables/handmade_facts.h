@@ -40,6 +40,8 @@ class HandmadeFacts {
        "iif(contest_at IS NULL, 0, left_centicarats), NULL)"},
       {"corrections", R"("before_export_date" TEXT)", "coalesce(before_ship_date, date(before_shipped))"},
       {"corrections", R"("before_import_date" TEXT)", "coalesce(before_receipt_date, date(before_received))"},
+      {"corrections", R"("after_export_date" TEXT)", "coalesce(after_ship_date, date(after_shipped))"},
+      {"corrections", R"("after_import_date" TEXT)", "coalesce(after_receipt_date, date(after_received))"},
       {"lots", R"("left_centicarats" INTEGER)",
        "weight_centicarats - drawn_centicarats - coalesce(written_off_centicarats, 0)"},
   };
