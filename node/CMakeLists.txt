@@ -93,17 +93,18 @@ foreach(language IN LISTS languages)
   list(APPEND console "${CMAKE_CURRENT_SOURCE_DIR}/console/${language}")
   string(APPEND console_files ",/${language}=${language}")
 endforeach()
-# Only the type check reads tables.ts, so a new column does not rebuild the pages.
+# Only the type check reads api.ts and tables.ts, so a new column does not rebuild the pages.
 set(console_modules enums.ts phases.ts rules.ts shapes.ts)
 list(TRANSFORM console_modules PREPEND "${console_folder}/generated/")
-file(GLOB console_schemas CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/proto/kimberlite/v1/*.proto" tables/policy_*.cc)
+file(GLOB console_schemas CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/proto/kimberlite/v1/*.proto" tables/policy_*.cc
+     api/openapi/schemas/*.json)
 add_custom_command(
-  OUTPUT ${console_modules} "${console_folder}/generated/tables.ts"
+  OUTPUT ${console_modules} "${console_folder}/generated/api.ts" "${console_folder}/generated/tables.ts"
   COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/console/generate" "${console_folder}/generated"
   DEPENDS console/generate ${console_schemas} ../proto/genesis/parameter_defaults.h ../proto/rules_features.h
-          api/http/company_names.cc api/openapi/openapi.cc api/openapi/schemas/ledger.json api/openapi/table_schemas.cc
-          facts/phase.h tables/audiences.h tables/custody/holdings_table.cc tables/origins/origin_filters.cc
-          tables/query.h facts/stock_statements.cc
+          api/http/company_names.cc api/openapi/openapi.cc api/openapi/table_schemas.cc facts/phase.h
+          tables/audiences.h tables/custody/holdings_table.cc tables/origins/origin_filters.cc tables/query.h
+          facts/stock_statements.cc
   COMMENT "Generating the console's types and constants"
   VERBATIM)
 add_custom_command(

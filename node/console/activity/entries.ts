@@ -88,7 +88,7 @@ export function activityRows(entries: ActivityEntry[]): string[][] {
     ['activity_before', ({before}) => text(before)],
     ['activity_after', ({after}) => text(after)],
     ['activity_reason', ({reason}) => reason],
-    ['activity_erased', ({erased}) => erased && translate('activity_yes')],
+    ['activity_erased', ({erased}) => erased ? translate('activity_yes') : undefined],
   ];
   return [
     columns.map(([label]) => translate(label)), ...entries.map((entry) => columns.map(([, cell]) => cell(entry) ?? ''))

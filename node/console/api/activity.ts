@@ -1,24 +1,11 @@
 // Client for the office's activity log, /v1/office/activity. Every function throws Refusal.
+import type * as api from 'generated/api';
+
 import {Ledger, unlessRefused} from './ledger';
 
-export type ActivityValues = Record<string, string|number|boolean>;
+export type ActivityValues = api.ActivityValues;
 
-export interface ActivityEntry {
-  id: number;
-  at: string;
-  role: 'officer'|'administrator'|'root'|'trader'|'node';
-  public_key?: string;
-  holder?: string;
-  name?: string;  ///< of the person who took the step
-  action: string;
-  subject?: string;
-  subject_name?: string;
-  trader?: string;
-  before?: ActivityValues;
-  after?: ActivityValues;
-  reason?: string;
-  erased?: true;  ///< set if an erasure has blanked any of the texts
-}
+export type ActivityEntry = api.ActivityEntry;
 
 export const activityKinds =
     ['people', 'companies', 'applications', 'certificates', 'sign_ins', 'downloads', 'erasures'] as const;

@@ -1,5 +1,7 @@
 // Client for the attachments and references of applications. Files travel in small parts, so that a slow or broken
 // connection loses little. Every function throws Refusal.
+import type * as api from 'generated/api';
+
 import {Ledger, Refusal} from './ledger';
 import {Application, AttachedFile, get, Reference} from './office';
 
@@ -8,11 +10,7 @@ const partBytes = 48 * 1024;
 const partTimeoutMs = 60_000;
 const retryPausesMs = [300, 2_000, 5_000];
 
-export interface AttachmentLimits {
-  file_bytes_max: number;
-  application_bytes_max: number;
-  files_max: number;
-}
+export type AttachmentLimits = api.AttachmentLimits;
 
 /// Gets the number of bytes transferred so far. If it throws, the transfer ends.
 type OnProgress = (bytes: number) => void;

@@ -1,4 +1,6 @@
 // Corrections as /v1/actions and /v1/complete describe them, and the addresses of their pages.
+import type * as api from 'generated/api';
+
 import {Fields} from '../proof/wire';
 
 import {RefusalJson} from './ledger';
@@ -10,12 +12,7 @@ export interface MissingSignature {
 }
 
 /// Values are in the ledger's JSON notation, and an empty one means none.
-export interface Change {
-  field: string;
-  of?: string;  ///< the HS code, source or note that the figure belongs to
-  before: string;
-  after: string;
-}
+export type Change = api.FieldChange;
 
 export type HistoryLine = {
   event: string,

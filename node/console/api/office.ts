@@ -1,5 +1,7 @@
 // Client for the office's private records under /v1/office/: companies, invitations, applications and remarks. They are
 // stored on the participant's own node, and never on the ledger. Every function throws Refusal. Times are in ISO 8601.
+import type * as api from 'generated/api';
+
 import {Fields} from '../proof/wire';
 
 import {Ledger, RefusalJson} from './ledger';
@@ -15,11 +17,7 @@ export interface Company {
 }
 
 /// What a trader's key commits to: its `private_digest` is the digest of this salt and this name.
-export interface RegisteredName {
-  public_key: string;
-  name: string;
-  salt: string;  ///< in hex
-}
+export type RegisteredName = api.RegisteredName;
 
 export interface MailState {
   mail_failing?: true;  ///< set while e-mail to the company is waiting after a failure
@@ -27,10 +25,7 @@ export interface MailState {
 }
 
 /// A period from which the records may lack entries. It ends with a restore, or with a loss if it has no `from`.
-export interface Gap {
-  from?: string;  ///< the time of the restored backup
-  to: string;
-}
+export type Gap = api.RecordsGap;
 
 export interface Companies {
   gaps?: Gap[];  ///< only recent ones
@@ -138,15 +133,7 @@ export interface Application extends ApplicationContent {
 }
 
 /// A trader's message to the office about one shipment. A discrepancy stays in the work queue until it is closed.
-export interface Remark {
-  id: number;
-  number: string;
-  trader: string;
-  kind: 'comment'|'discrepancy';
-  text: string;
-  at: string;
-  response?: string;  ///< the office's response, with which it closed a discrepancy
-}
+export type Remark = api.Remark;
 
 /// Returns true if the key is an office or root key of the node's participant, which can read all private records.
 export function isOwnOfficer({key, status}: Ledger): boolean {

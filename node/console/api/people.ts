@@ -1,48 +1,27 @@
 // Client for /v1/office/people: who holds the keys of a participant's offices, administrators and companies. Names are
 // stored on the participant's own node, and never on the ledger. Every function throws Refusal.
+import type * as api from 'generated/api';
+
 import {Ledger} from './ledger';
 import {Invitation, Invitee, NewInvitation} from './office';
 
-export type PersonKind = 'officer'|'administrator'|'trader';
+export type PersonKind = Person['kind'];
 
 /// A "declined" key was revoked before its approval.
-export type KeyStatus = 'active'|'not_yet_valid'|'needs_second_approval'|'removed'|'expired'|'declined';
+export type KeyStatus = PersonKey['status'];
 
 /// The best status of the person's keys. Without a usable key, it is that of an unfinished invitation, if there is one.
-export type PersonStatus = KeyStatus|'invited'|'submitted'|'link_expired'|'cancelled';
+export type PersonStatus = Person['status'];
 
 /// A key that is on the ledger.
-export interface PersonKey {
-  public_key: string;
-  status: KeyStatus;
-  exporting: boolean;
-  importing: boolean;
-  registered?: string;
-  registered_by?: string;  ///< the key that gave the first approval
-  approved_by?: string;
-  ended?: string;  ///< when the key was revoked or expired
-}
+export type PersonKey = api.PersonKey;
 
-export interface Person {
-  id?: number;  ///< missing for a key that nobody has named yet
-  kind: PersonKind;
-  holder: string;  ///< the code of the office or administrator, or the company's pseudonym
-  name: string;    ///< Without `id`, it is the first line of the latest note on the key. Empty if unknown or erased.
-  email: string;
-  status: PersonStatus;
-  keys: PersonKey[];
-  invitation?: Invitation;         ///< the person's newest one; only for those who can invite this person
-  can_change: ('name'|'email')[];  ///< what the reader may change with savePerson()
-  mail_stopped?: true;             ///< set if no e-mail goes to this address, because its person was removed
-}
+/// A key that nobody has named yet has no `id`, and its `name` is the first line of the latest note on it. `holder` is
+/// the code of the office or administrator, or the company's pseudonym. `can_change` applies to savePerson().
+export type Person = api.Person&{invitation?: Invitation};
 
-export interface People {
-  people: Person[];
-  /// Who approves an officer. It is "root" before rules version 5, and while there are fewer than two administrators.
-  approval: 'administrators'|'root';
-  has_administrator_rules: boolean;  ///< true if the network's rules version allows administrators
-  sends_mail: boolean;
-}
+/// `approval` is "root" before rules version 5, and while there are fewer than two administrators.
+export type People = Omit<api.People, 'people'>&{people: Person[]};
 
 async function post<T>(ledger: Ledger, path: string, body: object): Promise<T> {
   return await ledger.request(`/v1/office/${path}`, JSON.stringify(body)) as unknown as T;

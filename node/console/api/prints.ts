@@ -1,4 +1,6 @@
 // Client for the office's record of printed originals. Every function throws Refusal.
+import type * as api from 'generated/api';
+
 import {toHex} from '../proof/wire';
 
 import {Ledger, Row} from './ledger';
@@ -10,13 +12,7 @@ export interface Letterhead {
   address: string;
 }
 
-export interface PrintStatus {
-  count: number;         ///< the originals printed so far, of all revisions
-  printed_at: string[];  ///< oldest first
-  needs_reason: boolean;
-  obstacle?: 'office'|'state'|'companies'|'authority';  ///< why the user cannot print an original
-  authority: Letterhead;
-}
+export type PrintStatus = api.PrintStatus;
 
 /// A recorded print, with the names that the node had at that moment.
 export interface RecordedPrint {

@@ -1,4 +1,6 @@
 // Client for /v1/register, which parses a register on the node or the local console (see node/registers/process/).
+import type * as api from 'generated/api';
+
 import {localConsoleHeaders} from '../account/local_console';
 import {isConfidential} from '../api/confidentiality';
 import {Ledger} from '../api/ledger';
@@ -83,10 +85,7 @@ export type Layout = Fields&{layout: string};
 export const isStatistics = (event: unknown) => event === 'stats.production' || event === 'stats.trade';
 
 /// A generated CSV file for download.
-export interface SavedFile {
-  file: string;
-  csv: string;
-}
+export type SavedFile = api.RegisterFile;
 
 /// The parser's options: the sheet and event that the user chose, and the stored column mappings.
 export interface Request {

@@ -1,15 +1,12 @@
 // Describes the changes of an amended certificate, for its check and its print.
+import type * as api from 'generated/api';
+
 import {hundredths} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {amount, capitalized, TextKey, translate, translateName} from '../words/words';
 
 /// A changed detail. `of` is an HS code. Both values are empty if they are withheld.
-export interface Change {
-  field: string;
-  of?: string;
-  before: string;
-  after: string;
-}
+export type Change = api.PrintedChange;
 
 export interface Changes {
   amended: Change[];  ///< between the checked revision, or else the first, and the current one

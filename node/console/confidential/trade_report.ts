@@ -1,5 +1,7 @@
 // The quarterly trade report on a network with confidential values. The participant's own node drafts the report and
 // the proofs of its totals (/v1/trade-draft), and the officer signs them in one envelope.
+import type * as api from 'generated/api';
+
 import {Ledger, Refusal} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {eventForm} from '../forms/event_form';
@@ -8,23 +10,14 @@ import {EventKind, Fields, hundredths} from '../proof/wire';
 import {eventTable} from '../records/event_table';
 import {reviewExactEvents} from '../signing/event_review';
 import {startEvent} from '../signing/event_workflow';
-import {Status, statusBadge, statusLegend} from '../tables/table_cells';
+import {statusBadge, statusLegend} from '../tables/table_cells';
 import {append, Child, h, replace} from '../ui/dom';
 import {card, padded, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {dataTable} from '../ui/table';
 import {actionLabel, capitalized, dollars, periodName, translate} from '../words/words';
 
-interface Flow {
-  flow: 'export'|'import';
-  status: Status;
-  from_period?: string;
-  period?: string;
-  usd?: string|null;
-  reason?: string;  ///< in English
-  unchecked_entries?: number;
-  omitted_entries?: number;
-}
+type Flow = api.FlowDraft;
 interface TradeDraft {
   events: Fields[];
   flows: Flow[];

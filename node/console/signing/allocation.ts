@@ -1,4 +1,6 @@
 // Shows the lots that /v1/complete chose for an event that names no sources. The console never chooses lots itself.
+import type * as api from 'generated/api';
+
 import {Refusal, refusalFrom, RefusalJson} from '../api/ledger';
 import {concernChips} from '../concerns/chips';
 import {Concern} from '../concerns/concern';
@@ -10,28 +12,9 @@ import {card} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
 import {amount, carats, day, translate, translateCount} from '../words/words';
 
-interface AllocatedLot {
-  source: string;
-  date?: string;  ///< of the receipt; absent for declared stock
-  owner?: string;
-  origins: string[];
-  unknown_origin: boolean;
-  remaining_carats: string;
-  taken_carats: string;
-  frozen_carats: string;
-  left_out?: string;
-  stop?: Concern;
-}
+type AllocatedLot = api.AllocatedLot&{stop?: Concern};
 
-export interface Allocation {
-  lots: AllocatedLot[];  ///< in the order in which they were taken or left out
-  taken_carats: string;
-  shortfall_carats: string;
-  matching_carats: string;
-  matching_lots: number;
-  excluded_carats: string;
-  more: boolean;  ///< true if further lots may match
-}
+export type Allocation = Omit<api.Allocation, 'lots'>&{lots: AllocatedLot[]};
 
 const centicarats = (text: string) => Number(hundredths(text));
 const weightOf = (text: string) => carats(centicarats(text));

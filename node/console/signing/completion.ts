@@ -1,4 +1,6 @@
 // Client for /v1/complete, which fills in an event's default values and warns about unusual input.
+import type * as api from 'generated/api';
+
 import {localConsoleHeaders} from '../account/local_console';
 import {nowMs} from '../api/clock';
 import {isConfidential} from '../api/confidentiality';
@@ -14,12 +16,8 @@ import {amount, day, language, optionalText, participantName, translate, transla
 
 import {Allocation} from './allocation';
 
-interface WarningJson {
-  doubt: string;
-  values: Fields;  ///< the text's placeholders; amounts in carats or dollars have two decimal places
-  text: string;
-  level?: string;  ///< set if the entry only repeats a concern, for programs that do not know concerns
-}
+/// `level` is set if the entry only repeats a concern, for programs that do not know concerns.
+type WarningJson = api.Warning;
 
 /// A warning about an event. Programs decide by its `code`, and people read its localised `text`.
 export interface Warning {
@@ -50,11 +48,7 @@ export interface RowDetails {
 }
 
 /// A column in which a row contradicts the ledger. An empty text means that there is no value.
-export interface Difference {
-  field: string;
-  row: string;
-  ledger: string;
-}
+export type Difference = api.RowDifference;
 
 /// The node's decision on a row of a register. `why` names the cause if a record stands in the row's way.
 export interface RowPlan {
