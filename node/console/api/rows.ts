@@ -47,3 +47,8 @@ export type Selected = Partial<Record<'participant'|'year', string|number>>;
 
 /// Returns the value of `sums` that groups by several columns.
 export const groupBy = <Name extends string>(...columns: Name[]) => columns.join(',') as Name;
+
+/// Returns the conditions that select a year by the column `quarter`, or none without a year.
+export const quartersOf = (year: Cell) => year ? {'quarter.from': `${year}Q1`, 'quarter.to': `${year}Q4`} : {};
+/// The same for the column `period`. As texts, a year's months and halves lie between the year and its last quarter.
+export const periodsIn = (year: Cell) => year ? {'period.from': year, 'period.to': `${year}Q4`} : {};

@@ -1,10 +1,10 @@
 // Sorts the entries of a batch into those that are signed and those that are left out. The node judges the
 // certificates. This module adds only the checks of what the officer typed.
-import {ParameterDefault, Since} from 'generated/rules';
 
 import {Assessment, concernText, concernTitle, Names, withCompanies} from '../concerns/concern';
 import {loadConcerns} from '../concerns/load';
 import {Fields} from '../proof/wire';
+import {toleranceOf} from '../records/facts';
 import {actionsOn} from '../signing/actions';
 import {carats, count, percent, translate} from '../words/words';
 
@@ -136,13 +136,10 @@ export async function checkEntries(batch: Batch, entries: Entry[], {cause, ...sh
   ]);
   const refused = first.filter(([, row]) => needsReason(row)).map(([entry]) => entry);
   const rows = new Map([...first, ...cause ? await dryRun(refused, {...shared, cause}) : []]);
-  const tolerance = Number(parameters?.['tolerance_basis_points'] ?? ParameterDefault.toleranceBasisPoints);
-  // From rules version 5, a weight can always differ by 0.01 carat.
-  const toleranceOf = (entry: Entry) =>
-      Math.max(tolerance, ledger.supports({since: Since.minimumTolerance}) ? 10_000 / declaredOf(entry) : 0);
   const checked = entries.map((entry): Checked => {
     const row = rows.get(entry);
-    const omission = row ? refusalOf(entry, row, toleranceOf(entry), names) : omissionOf(entry, batch);
+    const tolerance = toleranceOf(ledger, parameters, declaredOf(entry));
+    const omission = row ? refusalOf(entry, row, tolerance, names) : omissionOf(entry, batch);
     const assessment = row?.assessment ?? assessments(numberOf(entry));
     if (omission) return {...entry, omission, assessment, warnings: []};
     return {...entry, row: row as Row, assessment, warnings: warningsOf(row as Row, names)};

@@ -1,5 +1,7 @@
 // The form that collects one event for each of several certificates: the weights and parcels of arrivals, or the seals
 // of shipments. bulk/batch_review.ts checks and signs its entries.
+import {statesIn} from 'generated/phases';
+
 import {SavedInput, Subject} from '../account/saved_input';
 import {OpenState} from '../api/bounded_queries';
 import {CompanyNames, Side} from '../api/company_names';
@@ -35,7 +37,7 @@ export const batchKinds: BatchKind[] = [
     event: 'receipt.confirm',
     noun: 'receipts',
     side: 'importer',
-    states: ['arrived', 'shipped', 'held'],
+    states: [...new Set(['arrived', ...statesIn.underWay] as const)],  // the goods that have arrived come first
     shared: ['cause', 'receipt_date', 'late_cause']
   },
   {event: 'cert.ship', noun: 'shipments', side: 'exporter', states: ['issued'], shared: ['ship_date', 'late_cause']},

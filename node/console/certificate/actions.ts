@@ -3,6 +3,7 @@ import {reportDownload} from '../api/activity';
 import {Ledger, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {fetchProof} from '../api/proofs';
+import {isInPhase, remainingOf} from '../records/facts';
 import {nextNumber} from '../records/next_number';
 import {mayWriteOff, writeOffFormPage} from '../records/write_offs';
 import {actionButtons, Actions, correctionLink} from '../signing/actions';
@@ -12,7 +13,6 @@ import {actionLabel, translate} from '../words/words';
 
 import {holdOffer} from './concerns_card';
 import {Contents} from './contents';
-import {remainingOf} from './details';
 
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
 /// A re-export's proof has no related records, because they would give its suppliers and their prices to the receiver.
@@ -40,7 +40,7 @@ function printButton({key}: Ledger, {number, state, issuing_body: office}: Row<'
 function issuingLinks(ledger: Ledger, certificate: Row<'certificates'>): Child[] {
   const {party, exporting} = ledger.key ?? {};
   const {number, exporter, importer, state, printed_number: printed} = certificate;
-  const isInStock = importer === party && String(state).startsWith('confirmed') && remainingOf(certificate) > 0 &&
+  const isInStock = importer === party && isInPhase(state, 'received') && remainingOf(certificate) > 0 &&
       certificate['receipt_vouched_by'] !== 'exporter_only';
   return [
     exporting && exporter === party && !printed ? link(`/new?copy=${number}`, translate('copy_certificate')) : null,

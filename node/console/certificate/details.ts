@@ -3,6 +3,8 @@ import {Side} from '../api/company_names';
 import {Cell, Ledger, Row} from '../api/ledger';
 import {hasStop} from '../concerns/concern';
 import {nameButton} from '../forms/name_form';
+import {isOutOfUse} from '../records/applications';
+import {remainingOf} from '../records/facts';
 import {originsIn, originsText, territoryName} from '../records/origins';
 import {vouchingNotes} from '../records/vouching';
 import {Child, h} from '../ui/dom';
@@ -11,9 +13,6 @@ import {card, facts} from '../ui/layout';
 import {capitalized, carats, day, dollars, translate, translateName} from '../words/words';
 
 import {Contents} from './contents';
-
-/// The states in which the exporting country no longer stands behind a certificate.
-const cancelledStates = ['voided', 'expired', 'replaced'];
 
 function party(ledger: Ledger, {certificate, companies, participants}: Contents, side: Side): Child {
   const [country, trader] = [territoryName(String(certificate[side]), participants), certificate[`${side}_trader`]];
@@ -42,12 +41,6 @@ function goodsLine(row: Row<'certificates_hs'>): HTMLElement {
   return h('li', {}, translateName(String(row['hs'])), h('small', {}, carats(row['weight_centicarats'])));
 }
 
-/// Returns what is left of a confirmed import, in hundredths of a carat.
-export function remainingOf(certificate: Row<'certificates'>): number {
-  const weight = (name: 'received'|'drawn'|'written_off') => Number(certificate[`${name}_centicarats`] ?? 0);
-  return weight('received') - weight('drawn') - weight('written_off');
-}
-
 /// Accounts for the carats of an import if some were written off.
 function writeOffFacts(certificate: Row<'certificates'>): [string, Child][] {
   const {drawn_centicarats: drawn = 0, written_off_centicarats: writtenOff} = certificate;
@@ -61,7 +54,7 @@ function writeOffFacts(certificate: Row<'certificates'>): [string, Child][] {
 
 export function detailsCard(ledger: Ledger, contents: Contents): HTMLElement {
   const {certificate, goods, participants, assessment} = contents;
-  const isSound = !hasStop(assessment) && !cancelledStates.includes(String(certificate['state']));
+  const isSound = !hasStop(assessment) && !isOutOfUse(String(certificate['state']));
   const {received, vouched_by: voucher = 'exporter', receipt_vouched_by: receiptVoucher = 'importer'} = certificate;
   const related = (number: Cell) => number ? h('a', {href: `/certificate/${number}`}, number) : null;
   return card(translate('details_title'), [

@@ -1,6 +1,7 @@
 // The card that shows how far a shipment has come, what happens next, and the user's actions.
 import {Cell, Ledger, Row} from '../api/ledger';
 import {hasStop} from '../concerns/concern';
+import {exportDate, importDate, isInPhase} from '../records/facts';
 import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {tag} from '../ui/status';
@@ -17,25 +18,23 @@ interface Stage {
   status: 'done'|'stopped'|'ahead';
 }
 
-/// The states in which a shipment is on its usual course.
-const usualStates = ['issued', 'shipped', 'arrived', 'confirmed', 'confirmed_short'];
 /// The unusual states from which the goods can still be imported.
 const pausedStates = ['pending_coapproval', 'held', 'seized'];
 
 function stagesOf({certificate, steps}: Contents): Stage[] {
   const state = String(certificate['state']);
-  const received = certificate['received'] && (certificate['receipt_date'] ?? certificate['received']);
-  const isImported = state.startsWith('confirmed');
+  const received = certificate['received'];
+  const isImported = isInPhase(state, 'received');
   // The ledger assumes the date of shipment of a recorded certificate, and an office need not record an arrival.
-  const shipped = certificate['printed_number'] ? undefined : certificate['ship_date'] ?? certificate['shipped'];
+  const shipped = certificate['printed_number'] ? undefined : exportDate(certificate);
   const course: [string, Cell, unknown][] = [
     [translate('stage_issued'), certificate['issue_date'], true],
     [translate('stage_shipped'), shipped, certificate['shipped'] ?? certificate['printed_number']],
     [translate('stage_arrived'), certificate['arrived'], certificate['arrived'] ?? (received || state === 'held')],
-    [translate('stage_confirmed'), isImported ? received : undefined, isImported],
+    [translate('stage_confirmed'), isImported ? importDate(certificate) : undefined, isImported],
   ];
   const stages = course.map(([label, date, isDone]): Stage => ({label, date, status: isDone ? 'done' : 'ahead'}));
-  if (usualStates.includes(state)) return stages;
+  if (isInPhase(state, 'unshipped', 'underWay', 'received') && !pausedStates.includes(state)) return stages;
   const last = steps.filter(({event}) => event === 'correct.cancel' || !String(event).startsWith('correct.')).pop();
   return [
     ...stages.filter(({status}) => status === 'done'),

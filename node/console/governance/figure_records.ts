@@ -1,5 +1,5 @@
 // The addresses of the records behind a statistical figure.
-import {Query, tablePage} from '../api/ledger';
+import {periodsIn, quartersOf, Query, tablePage} from '../api/ledger';
 
 export type Direction = 'export'|'import';
 
@@ -8,11 +8,11 @@ export type Direction = 'export'|'import';
 export function certificatesBehind(
     direction: Direction, {participant, partner, year, quarter}: Query<'flows'>): string {
   const [exporter, importer] = direction === 'export' ? [participant, partner] : [partner, participant];
-  const period = quarter ? {quarter} : year ? {'quarter.from': `${year}Q1`, 'quarter.to': `${year}Q4`} : {};
+  const period = quarter ? {quarter} : quartersOf(year);
   return tablePage(`${direction}s`, {...exporter ? {exporter} : {}, ...importer ? {importer} : {}, ...period});
 }
 
 /// Returns the address of every version of a participant's statistical reports for one year.
 export function reportsBehind(participant: string, year: string): string {
-  return tablePage('vintages', {participant, 'period.from': year, 'period.to': `${year}Q4`});
+  return tablePage('vintages', {participant, ...periodsIn(year)});
 }

@@ -1,6 +1,6 @@
 // The ledger's trade for the selected participant and year: bar charts and a map, with links to the certificates.
 import {isConfidential} from '../api/confidentiality';
-import {Cell, ColumnName, Exact, groupBy, Query, Row, Selected, TableName, tablePage, withQuery} from '../api/ledger';
+import {Cell, ColumnName, Exact, groupBy, quartersOf, Query, Row, Selected, TableName, tablePage, withQuery} from '../api/ledger';
 import {hasPartialTotals} from '../api/unconnected';
 import {Bar, bars, largestBars} from '../charts/chart';
 import {Flow, flowMap, mapLines} from '../charts/map';
@@ -128,13 +128,13 @@ export class TradeCharts {
   private otherTables(): HTMLElement {
     const {selection} = this;
     const {year, participant} = selection;
-    const quarters: Query<'dollars'> = year ? {'quarter.from': `${year}Q1`, 'quarter.to': `${year}Q4`} : {};
     const table = <T extends TableName, Q extends Query<T>>(name: T, query: Exact<T, Q>) =>
         link(tablePage<T, Q>(name, query), capitalized(translateName(name)));
     const links = [
       table('summary', selection), table('goods', selection),
-      isConfidential(this.context.ledger) ? link(tablePage('totals', selection), translate('table_totals')) :
-                                            table('dollars', {...participant ? {participant} : {}, ...quarters}),
+      isConfidential(this.context.ledger) ?
+          link(tablePage('totals', selection), translate('table_totals')) :
+          table('dollars', {...participant ? {participant} : {}, ...quartersOf(year)}),
       link(withQuery('/indicators', selection), translate('odd_title'))
     ];
     const element = card(translate('figures_other_tables'), h('div', {class: 'pad row related'}, links));

@@ -10,7 +10,7 @@ import {carats, translate} from '../words/words';
 
 import {amountIn, announceInput, Answers, decimalText, entriesOf, Lines, parseWeight, sumOf, textInput} from './controls';
 import {FormContext} from './form_context';
-import {Lot, StockUse} from './stock';
+import {drawableOf, Lot, StockUse} from './stock';
 import {stockPicker} from './stock_picker';
 
 function sourceLine(values: Fields) {
@@ -179,7 +179,7 @@ export class Sources {
   private availableFrom(line: SourceLine): number|undefined {
     const [lot, held] = [this.context.stock.lot(sourceOf(line)), this.held.get(sourceOf(line))];
     if (!lot) return held;
-    return lot.leftCenticarats - (this.use === 'reexport' ? lot.frozenCenticarats : 0) + (held ?? 0);
+    return (this.use === 'reexport' ? drawableOf(lot) : lot.leftCenticarats) + (held ?? 0);
   }
 
   private drawn(): bigint {

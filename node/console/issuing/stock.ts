@@ -262,6 +262,9 @@ export function lotName(lot: Lot, isLink: boolean): Child {
   ];
 }
 
+/// Returns the centicarats that a re-export can draw from a lot that is not blocked.
+export const drawableOf = (lot: Lot) => lot.leftCenticarats - lot.frozenCenticarats;
+
 /// Returns true if no list may offer the lot for a re-export. Unless it is blocked, the user can still enter its
 /// number.
 export const isStopped = (lot: Lot, assessments: Assessments) => lot.isFrozen || hasStop(assessments(lot.source));

@@ -5,6 +5,7 @@ import {forEachConcurrently} from '../api/batches';
 import {Cell, Ledger, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {finishPrint, PrintStatus, printStatus, recordPrint} from '../api/prints';
+import {isInPhase} from '../records/facts';
 import {Child, h} from '../ui/dom';
 import {field, formCard, unsaved} from '../ui/fields';
 import {navigationSignal, redraw} from '../ui/router';
@@ -29,7 +30,7 @@ export async function originalStatus(
   if (status !== 'unlogged') return status;
   if (key.kind !== 'body' || key.holder !== certificate['issuing_body']) return {isUnlogged: true, obstacle: 'office'};
   const mayTravel =
-      ['issued', 'shipped', 'arrived', 'held'].includes(String(certificate['state'])) && verdict !== 'expired';
+      (certificate['state'] === 'issued' || isInPhase(certificate['state'], 'underWay')) && verdict !== 'expired';
   return {isUnlogged: true, ...mayTravel ? {} : {obstacle: 'state'}};
 }
 

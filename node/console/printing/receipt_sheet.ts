@@ -1,6 +1,7 @@
 // The import receipt on plain paper, in the user's language and in English.
 import {Side} from '../api/company_names';
 import {Cell, Row} from '../api/ledger';
+import {importDate} from '../records/facts';
 import {Child, h} from '../ui/dom';
 import {TextKey} from '../words/words';
 
@@ -82,7 +83,7 @@ export function receiptSheet(sheet: Sheet): HTMLElement {
   return h(
       'article', {class: 'sheet receipt-sheet'},
       headOf(
-          sheet, field('receipt_day', unbroken(dayOnly(certificate['receipt_date'] ?? certificate['received']))),
+          sheet, field('receipt_day', unbroken(importDate(certificate) ?? '')),
           sheet.lastDelivery ? field('receipt_last_delivery', unbroken(dayOnly(sheet.lastDelivery))) : null,
           field('parcels', wholeNumber(certificate['received_parcels']), ' / ', wholeNumber(certificate['parcels'])),
           unchecked ? null :

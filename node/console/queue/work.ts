@@ -3,6 +3,7 @@
 import {forEachConcurrently} from '../api/batches';
 import {Ledger, Row, unlessRefused} from '../api/ledger';
 import {Application, applications, Invitation, invitations, isOwnOfficer, Remark, remarks} from '../api/office';
+import {isInPhase} from '../records/facts';
 import {Draft, sharedDrafts} from '../signing/drafts';
 
 import {Duties, Duty, hasDutyAbout, isInList, ListName, listNames, loadDuties, unloadedCount} from './duties';
@@ -61,7 +62,7 @@ function concernsOffice({certificate}: Discrepancy, party: string, office: strin
   if (!office || !certificate) return true;
   if (certificate['exporter'] === party) return certificate['issuing_body'] === office;
   // Goods that await their receipt are a duty of some office, and here it is another one.
-  if (['shipped', 'arrived', 'held'].includes(String(certificate['state']))) return false;
+  if (isInPhase(certificate['state'], 'underWay')) return false;
   return (certificate['receiving_body'] ?? office) === office;
 }
 

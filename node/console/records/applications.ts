@@ -6,6 +6,7 @@ import {alertBox, tag, Tone} from '../ui/status';
 import {translate} from '../words/words';
 
 import {stateTag} from './certificate_link';
+import {isInPhase} from './facts';
 
 const tones: Record<ApplicationState, Tone> = {
   submitted: 'waiting',
@@ -16,8 +17,7 @@ const tones: Record<ApplicationState, Tone> = {
 };
 
 /// Returns true if a certificate in this state was withdrawn from use before its goods were delivered under it.
-export const isOutOfUse =
-    (certificateState: string|undefined) => ['voided', 'expired', 'replaced'].includes(certificateState ?? '');
+export const isOutOfUse = (state: string|undefined) => isInPhase(state, 'unused', 'replaced');
 
 /// Renders an application's state. An approval no longer helps once the certificate is out of use, so the tag then
 /// shows the certificate's state.

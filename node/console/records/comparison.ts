@@ -4,6 +4,7 @@ import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {amount, carats, count, day, TextKey, translate} from '../words/words';
 
+import {importDate} from './facts';
 import {Certificate} from './origins';
 
 /// What one party found. Missing figures read "Not reported".
@@ -58,7 +59,7 @@ export function measurementText({centicarats, parcels, sealsIntact}: Measured): 
 function confirmedIn(certificate: Certificate): Measured|undefined {
   if (!certificate['received'] || certificate['unchecked']) return undefined;
   return {
-    at: certificate['receipt_date'] ?? certificate['received'],
+    at: importDate(certificate),
     centicarats: Number(certificate['received_centicarats'] ?? 0),
     parcels: Number(certificate['received_parcels']) || undefined
   };

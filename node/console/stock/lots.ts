@@ -2,7 +2,7 @@
 import {concernsColumn, concernSummary} from '../concerns/chips';
 import {Assessments, loadConcerns} from '../concerns/load';
 import {decimalText} from '../issuing/controls';
-import {blockedTag, caratsLeft, declarationOf, isBlocked, isStopped, Lot, lotName, StockFilter, StockSummary, StockTotals} from '../issuing/stock';
+import {blockedTag, caratsLeft, declarationOf, drawableOf, isBlocked, isStopped, Lot, lotName, StockFilter, StockSummary, StockTotals} from '../issuing/stock';
 import {dayMs} from '../proof/wire';
 import {hasWriteOffs, mayWriteOff, originsOfRow, writeOffFormPage} from '../records/write_offs';
 import {downloadButton, saveCsv} from '../tables/table_view';
@@ -159,7 +159,7 @@ function lotTotals({nowMs}: StockView, summary: StockSummary, {lots, more, asses
   const isAssessed = !more && lots.every(({source}) => !assessments(source).failed);
   const frozen = more ? summary.frozenCenticarats : frozenOf(lots);
   const withStop = lots.filter((lot) => isStopped(lot, assessments));
-  const stopped = frozen + totalOf(withStop) - frozenOf(withStop);
+  const stopped = withStop.reduce((sum, lot) => sum + drawableOf(lot), frozen);
   // A lot can have frozen carats without a stop.
   const stoppedLabel = translate(frozen > frozenOf(withStop) ? 'changed_frozen_carats' : 'stock_stopped');
   const knownStops =

@@ -1,32 +1,34 @@
 // Loads a trader's shipments, applications and purchases, counts what the trader has to do, and polls for changes.
+import {statesIn} from 'generated/phases';
+
 import {forEachConcurrently} from '../api/batches';
-import {OpenState, openStates} from '../api/bounded_queries';
+import {OpenState} from '../api/bounded_queries';
 import {Side} from '../api/company_names';
 import {ColumnName, Ledger, Order, Query, responseRowsMax, Row, unlessRefused, wasBehind} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {Application, applications, isOwnTrader, Remark, remarks} from '../api/office';
 import {optional} from '../api/optional_data';
 import {catchUp} from '../api/table_lag';
+import {isInPhase} from '../records/facts';
 import {isIncomplete} from '../ui/failures';
 
-/// The states in which the importing trader can first report what arrived.
-const deliverableStates: OpenState[] = ['shipped', 'arrived', 'held'];
 /// The condition `.from` with this value selects the rows in which a time is set.
 const anyTime = '1970';
 /// The states in which the goods will never reach the importer under this certificate.
-const endedStates = ['voided', 'expired', 'replaced', 'returned', 'forfeited', 'closed_by_review'];
+const endedStates = [...statesIn.unused, ...statesIn.replaced, ...statesIn.returned, 'forfeited', 'closed_by_review'];
+const openStates =
+    [...statesIn.unshipped, ...statesIn.underWay, ...statesIn.stopped].filter((state) => !endedStates.includes(state));
 
 export type Shipment = Row<'certificates'|'parcels'>;
 
 export function awaitsConfirmation(shipment: Shipment): boolean {
-  return deliverableStates.some((state) => state === shipment['state']) && !shipment['acknowledgement_at'];
+  return isInPhase(shipment['state'], 'underWay') && !shipment['acknowledgement_at'];
 }
 
 /// Returns the shipment's state. An unshipped certificate is "expired" after its expiry date, even if no office has
 /// recorded that yet.
 export function currentState({status}: Ledger, {state, expiry_date: expiry}: Shipment): string {
-  const isUnshipped = state === 'issued' || state === 'pending_coapproval';
-  return isUnshipped && String(expiry) < status.ledger_time.slice(0, 10) ? 'expired' : String(state);
+  return isInPhase(state, 'unshipped') && String(expiry) < status.ledger_time.slice(0, 10) ? 'expired' : String(state);
 }
 
 /// The trader's records at its own office.
@@ -76,7 +78,7 @@ export function shipmentsAs({key}: Ledger, side: Side): Partial<Record<Side|`${S
 export const newestFirst = (one: Shipment, other: Shipment) =>
     String(other['issued']).localeCompare(String(one['issued']));
 
-async function importsIn(ledger: Ledger, states: OpenState[]): Promise<Row<'parcels'>[]> {
+async function importsIn(ledger: Ledger, states: readonly OpenState[]): Promise<Row<'parcels'>[]> {
   const load = (state: OpenState) =>
       ledger.query('parcels', {...shipmentsAs(ledger, 'importer'), state, order: '-issued'});
   return (await Promise.all(states.map(load))).flat().sort(newestFirst);
@@ -205,7 +207,7 @@ export const needsChanges = ({state}: Application) => state === 'changes_needed'
 /// Returns the number of shipments to confirm, purchases to sign and applications to change.
 export async function traderTaskCount(ledger: Ledger): Promise<number> {
   const [imports, purchases, office] =
-      await Promise.all([importsIn(ledger, deliverableStates), unsignedPurchases(ledger), officeRecords(ledger)]);
+      await Promise.all([importsIn(ledger, statesIn.underWay), unsignedPurchases(ledger), officeRecords(ledger)]);
   const returned = office?.applications.filter(needsChanges) ?? [];
   return imports.filter(awaitsConfirmation).length + purchases.length + returned.length;
 }
