@@ -1,5 +1,6 @@
 // Tests the statistics page: the selection applies to the charts, map, tables and downloads, and is kept in the URL.
 import assert from 'node:assert/strict';
+import {readdirSync, readFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
@@ -111,6 +112,20 @@ test('anomalies with the same subject and sentence name their records', async ()
   await browser.visit(`http://${nodes.BW}/indicators?participant=BW`);
   for (const id of ['NEED-1', 'NEED-2'])
     await browser.see(`2 donors have offered assistance for the same request. ${id}`);
+});
+
+test('the node selects the anomalies of the year, except those without a period', async () => {
+  const views = readdirSync('node/tables/views').map((name) => readFileSync(`node/tables/views/${name}`, 'utf8'));
+  const undated = [...views.join('').matchAll(/'(A\d+)' AS indicator.*(?:''|NULL) AS period/g)].map(([, name]) => name);
+  await browser.visit(`http://${nodes.BW}/indicators?participant=BW&year=${year}`);
+  await browser.see('2 donors have offered assistance for the same request. NEED-1');
+  await browser.run('performance.clearResourceTimings()');
+  await browser.visit(`http://${nodes.BW}/indicators?participant=BW&year=${year - 1}`);
+  await browser.see(english.no_anomalies);
+  const unlimited = await browser.run(`return performance.getEntriesByType('resource').map(({name}) => new URL(name))
+      .filter(({pathname, searchParams}) => pathname === '/v1/anomalies' && !searchParams.has('period.from'))
+      .map(({searchParams}) => searchParams.get('indicator'))`);
+  assert.deepEqual(new Set(unlimited), new Set(undated));
 });
 
 test('on a phone, the map names its countries in letters of normal size', async () => {

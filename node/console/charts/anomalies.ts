@@ -1,6 +1,6 @@
 // Shows the anomalies as translated sentences, most severe first, each with a link to its subject.
 import {correctionPage} from '../api/corrections';
-import {ColumnName, Ledger, Refusal, Row, Selected, tablePage} from '../api/ledger';
+import {ColumnName, Ledger, periodsIn, Refusal, Row, Selected, tablePage} from '../api/ledger';
 import {isCertificateId} from '../formats/codes';
 import {certificateLink} from '../records/certificate_link';
 import {Child, h, link, replace} from '../ui/dom';
@@ -18,6 +18,8 @@ const linesShown = 30;
 /// The maximum number of anomalies listed for one indicator (type of anomaly), to leave space for the other indicators.
 const linesPerIndicatorMax = 5;
 const rowsPerQueryMax = 1_000;
+/// The anomalies of these indicators have no period, so they appear in every year.
+const undatedIndicators = ['A04'];
 
 interface Anomaly {
   row: Row<'anomalies'>;
@@ -174,21 +176,17 @@ function line({row, indicator, cases}: Anomaly, nameOf: (code: string) => string
 
 /// Fetches the anomalies of one indicator (type of anomaly). `more` is true if the list is incomplete or the query
 /// timed out.
-async function fetchAnomalies(
-    ledger: Ledger, indicator: string, {participant}: Selected): Promise<{rows: Row<'anomalies'>[], more: boolean}> {
+async function fetchAnomalies(ledger: Ledger, indicator: string, {participant, year}: Selected):
+    Promise<{rows: Row<'anomalies'>[], more: boolean}> {
+  const periods = undatedIndicators.includes(indicator) ? {} : periodsIn(year);
   try {
     return await ledger.table(
-        'anomalies', {indicator, ...participant ? {party: participant} : {}, limit: rowsPerQueryMax});
+        'anomalies', {indicator, ...periods, ...participant ? {party: participant} : {}, limit: rowsPerQueryMax});
   } catch (error) {
     if (!(error instanceof Refusal) || error.reason !== 'OVERLOADED') throw error;
     showIncomplete(error);
     return {rows: [], more: true};
   }
-}
-
-function isInYear({year}: Selected, row: Row<'anomalies'>): boolean {
-  const period = String(row['period'] ?? '');
-  return !year || !period || period.startsWith(String(year));
 }
 
 /// Returns the anomalies to show, most severe first.
@@ -219,7 +217,7 @@ export async function showAnomalies(
     const {rows, more} = await fetchAnomalies(ledger, String(indicator['indicator']), choice);
     if (!place.isConnected) return;
     if (more) partly.push(String(indicator['indicator']));
-    found.push(...counted(rows.filter((row) => isInYear(choice, row)), indicator));
+    found.push(...counted(rows, indicator));
     replace(list, mostSevere(found).map((anomaly) => line(anomaly, nameOf)));
   }
   const left = found.length - list.children.length;
