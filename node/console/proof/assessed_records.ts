@@ -156,6 +156,7 @@ export const isCertificateId = (name: string) => /^[A-Z]{2}-\d{7,}(-[A-Z]{2}[2-9
 export const isInUse = ({state}: Message) => state !== 'voided' && state !== 'expired';
 export const isUnshipped = ({state}: Message) => state === 'pending_coapproval' || state === 'issued';
 export const isUnderWay = ({state}: Message) => state === 'shipped' || state === 'arrived' || state === 'held';
+export const usedCenticarats = (goods: Message): number => goods['drawnCenticarats'] + goods['writtenOffCenticarats'];
 export const isConfirmed = ({state}: Message) => state === 'confirmed' || state === 'confirmed_short';
 /// Returns true if an office, and not only the importing trader, has confirmed the receipt.
 export const isChecked = (certificate: Message) => isConfirmed(certificate) && !certificate['unchecked'];

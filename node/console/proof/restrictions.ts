@@ -4,7 +4,7 @@
 import {Basis, MeasureKind} from 'generated/enums';
 import {Since} from 'generated/rules';
 
-import {AssessedRecords, concern, isChecked, isConfirmed, isUnshipped, originNames, Origins, originsOf, ProvenConcern, unavailable} from './assessed_records';
+import {AssessedRecords, concern, isChecked, isConfirmed, isUnshipped, originNames, Origins, originsOf, ProvenConcern, unavailable, usedCenticarats} from './assessed_records';
 import {isSameArea, MinedGoods, minesBehind} from './mines';
 import {Message} from './reader';
 import {dayMs} from './wire';
@@ -16,7 +16,6 @@ const partialExportKinds = [MeasureKind.partialExport];
 const mixedSourcesMax = 512;
 
 const knownSinceMs = (ban: Message) => Math.max(ban['fromMs'], ban['enteredMs']);
-const usedCenticarats = (goods: Message): number => goods['drawnCenticarats'] + goods['writtenOffCenticarats'];
 
 export class Restrictions {
   private readonly version: number;
