@@ -1,7 +1,6 @@
 #include "cli/event/event_submission.h"
 
 #include <algorithm>
-#include <chrono>
 #include <filesystem>
 
 #include <absl/strings/ascii.h>
@@ -36,6 +35,7 @@
 #include "node/ledger/lookups/recordings.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
+#include "proto/base/wall_clock.h"
 #include "proto/confidential/prices.h"
 #include "proto/crypto/digest.h"
 #include "proto/genesis/genesis_copy.h"
@@ -75,11 +75,6 @@ Result<void> check_recovery_key_differs(const v1::Event& event, const std::strin
   return fail(Reason::BAD_REQUEST, "next_digest", "a root key cannot be its own recovery key, so nothing was sent",
               "Create another with `kimberlite keys new`. If you have already replaced the root key, continue with "
               "`kimberlite key review`.");
-}
-
-TimeMs wall_clock_now() {
-  const auto since_epoch = std::chrono::system_clock::now().time_since_epoch();
-  return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(since_epoch).count()};
 }
 
 }  // namespace

@@ -1,7 +1,6 @@
 #include "cli/home/access_key.h"
 
 #include <algorithm>
-#include <chrono>
 #include <set>
 #include <sstream>
 #include <tuple>
@@ -11,6 +10,7 @@
 #include "cli/home/wallet.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/wall_clock.h"
 #include "proto/keys/access_token.h"
 
 namespace kimberlite::cli {
@@ -28,11 +28,6 @@ struct KeyLocation {
   std::string party;
   std::filesystem::path file;
 };
-
-TimeMs wall_time() {
-  const auto time = std::chrono::system_clock::now().time_since_epoch();
-  return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(time).count()};
-}
 
 /// Finds the key file for a --read-as value such as "BW", "EC/EC-BE-ANTWERP" or "IN/IN-T-0007".
 Result<KeyLocation> locate_named_key(const std::filesystem::path& keys, const std::string& text) {
@@ -91,7 +86,7 @@ std::optional<KeyLocation> default_key_location(const std::filesystem::path& key
 }  // namespace
 
 std::int64_t node_clock_ahead_ms(TimeMs node_time) {
-  const std::int64_t now_ms = wall_time().value;
+  const std::int64_t now_ms = wall_clock_now().value;
   return std::clamp(node_time.value, now_ms - kClockCorrectionMaxMs, now_ms + kClockCorrectionMaxMs) - now_ms;
 }
 
@@ -104,7 +99,7 @@ AccessKey::AccessKey(std::string party, const SecretKey& key, Digest chain_id)
 Result<std::string> AccessKey::authorization(std::string_view node, std::int64_t clock_ahead_ms) const {
   std::call_once(opened_, [this] { key_.emplace(load_key(file_)); });
   if (!*key_) return std::unexpected(key_->error());
-  const TimeMs until{wall_time().value + clock_ahead_ms + kTokenLifetimeMs};
+  const TimeMs until{wall_clock_now().value + clock_ahead_ms + kTokenLifetimeMs};
   const std::lock_guard lock(mutex_);
   SignedHeader& newest = newest_[std::string(node)];
   if (until < newest.until || until.value - newest.until.value >= kTokenReuseMs) {

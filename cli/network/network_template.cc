@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <array>
-#include <chrono>
 #include <optional>
 #include <sstream>
 #include <utility>
@@ -19,6 +18,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/text_file.h"
 #include "proto/base/types.h"
+#include "proto/base/wall_clock.h"
 #include "proto/genesis/parameters.h"
 #include "proto/rules_features.h"
 #include "proto/text/message_json.h"
@@ -169,12 +169,6 @@ class ParticipantReader {
   std::string path_;
   std::string code_;
 };
-
-TimeMs now() {
-  return TimeMs{
-      std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::system_clock::now().time_since_epoch())
-          .count()};
-}
 
 /// Sets two parameters if the template omits them, because the genesis document would treat them as 0:
 /// - issue_date_slack_days lets an office date a certificate by its local calendar.
@@ -339,7 +333,7 @@ Result<NetworkTemplate> read_network(json::object document) {
                 "Set a lower version in the template, or upgrade kimberlite.");
   set_rules_version(*result.genesis, result.states_rules ? result.genesis->rules() : kDefaultRulesVersion);
   set_default_parameters(document.if_contains("parameters"), *result.genesis->mutable_parameters());
-  if (result.genesis->genesis_time_ms() == 0) result.genesis->set_genesis_time_ms(now().value);
+  if (result.genesis->genesis_time_ms() == 0) result.genesis->set_genesis_time_ms(wall_clock_now().value);
   for (auto& measure : *result.genesis->mutable_measures())
     if (measure.from_ms() == 0) measure.set_from_ms(result.genesis->genesis_time_ms());
   return result;
@@ -535,7 +529,7 @@ NetworkTemplate simple_network(std::size_t nodes, const std::string& clock, std:
   genesis.set_format(kGenesisFormat);
   genesis.set_rules(kDefaultRulesVersion);
   genesis.set_network_name("kimberlite.example/local");
-  genesis.set_genesis_time_ms(begin.value_or(now()).value);
+  genesis.set_genesis_time_ms(begin.value_or(wall_clock_now()).value);
   genesis.set_clock(clock == "replay" ? v1::CLOCK_REPLAY : v1::CLOCK_WALL);
   genesis.set_log_readers(v1::LOG_READERS_PUBLIC);
   genesis.set_development(nodes < kByzantineMin);

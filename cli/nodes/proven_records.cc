@@ -1,11 +1,11 @@
 #include "cli/nodes/proven_records.h"
 
-#include <chrono>
 #include <utility>
 
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/parallel_calls.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "proto/base/wall_clock.h"
 #include "proto/messages/strict.h"
 #include "proto/state/outside_signatures.h"
 #include "proto/state/state_proof.h"
@@ -33,9 +33,7 @@ Result<ProvenRecord> verify_fetched_proof(std::string bytes, const GenesisDocume
                 "the node " + address + " returned " +
                     (proven ? "a proof of another record" : "an invalid proof (" + proven.error().message.text() + ")"),
                 "Do not trust this node. Choose another one with --node.");
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  const std::int64_t oldest_ms =
-      std::chrono::duration_cast<std::chrono::milliseconds>(now).count() - kFetchedProofAgeMaxMs;
+  const std::int64_t oldest_ms = wall_clock_now().value - kFetchedProofAgeMaxMs;
   if (genesis.genesis->clock() != v1::CLOCK_REPLAY && proven->block_time_ms.value < oldest_ms)
     return fail(Reason::UNAVAILABLE, key,
                 "the node " + address + " returned a proof from " + format_time(proven->block_time_ms) +

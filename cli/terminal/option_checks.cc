@@ -1,26 +1,22 @@
 #include "cli/terminal/option_checks.h"
 
 #include <CLI/CLI.hpp>
-#include <charconv>
 #include <cstdint>
 #include <optional>
 #include <string_view>
-#include <system_error>
 
 #include "proto/base/formats.h"
 #include "proto/base/host_port.h"
 #include "proto/base/utf8.h"
+#include "proto/base/whole_number.h"
 
 namespace kimberlite::cli {
 namespace {
 
 // Parses an unsigned decimal number. Rejects signs, leading zeros, other bases and overflow.
 std::optional<std::uint64_t> decimal(std::string_view text) {
-  std::uint64_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
   const bool other_base = text.size() > 1 && text.front() == '0';
-  if (error != std::errc() || end != text.data() + text.size() || other_base) return std::nullopt;
-  return value;
+  return other_base ? std::nullopt : parse_whole_number<std::uint64_t>(text);
 }
 
 std::string check_nonempty_utf8(const std::string& text) {

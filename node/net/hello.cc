@@ -1,9 +1,8 @@
 #include "node/net/hello.h"
 
-#include <charconv>
-
 #include "kimberlite/v1/peer.pb.h"
 #include "proto/base/release.h"
+#include "proto/base/whole_number.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/messages/strict.h"
 
@@ -27,9 +26,8 @@ std::uint32_t rules_version_in(std::string_view software) {
   const std::size_t word = software.rfind(kRulesSeparator);
   if (word == std::string_view::npos) return 1;
   const std::string_view digits = software.substr(word + kRulesSeparator.size());
-  std::uint32_t rules = 0;
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), rules);
-  return error == std::errc() && end == digits.data() + digits.size() && rules > 0 ? rules : 1;
+  const auto rules = parse_whole_number<std::uint32_t>(digits);
+  return rules && *rules > 0 ? *rules : 1;
 }
 
 std::string encode_hello(const Digest& chain_id, std::string_view software, TimeMs now, std::uint64_t final_height) {

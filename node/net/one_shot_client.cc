@@ -6,9 +6,9 @@
 #include "node/net/frame.h"
 #include "node/net/hello.h"
 #include "node/net/internal/connection.h"
-#include "node/net/internal/wall_clock.h"
 #include "node/net/tls_identity.h"
 #include "proto/base/host_port.h"
+#include "proto/base/wall_clock.h"
 
 namespace kimberlite::net {
 namespace {

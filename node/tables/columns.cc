@@ -16,6 +16,7 @@
 #include "node/tables/schema_tables.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
+#include "proto/base/whole_number.h"
 #include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
@@ -110,12 +111,6 @@ bool is_number(std::string_view text) {
   return error == std::errc() && end == text.data() + text.size();
 }
 
-bool is_whole_number(std::string_view text) {
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && end == text.data() + text.size();
-}
-
 /// Validates a complete or partial time such as "2026-12-23". Returns it without a trailing "Z", so that it can be
 /// matched against the start of stored times. Returns an empty string if the text is invalid.
 std::string_view time_prefix(std::string_view text) {
@@ -138,7 +133,7 @@ bool limits_computed_time(const TableColumn& column, const Condition& condition)
   if (column.value_kind != ValueKind::kTexts || condition.kind == Condition::Kind::kEquals || condition.value.empty())
     return false;
   return column.name.ends_with("_date") ||
-         (is_listed(kComputedTimes, column.name) && !is_whole_number(condition.value));
+         (is_listed(kComputedTimes, column.name) && !parse_whole_number<std::int64_t>(condition.value));
 }
 
 /// Periods are compared as texts, so a range that begins at "1/2007" would otherwise select every row.
@@ -147,7 +142,7 @@ Result<void> check_period_condition(const TableColumn& column, const Condition& 
   constexpr std::string_view kParts[] = {"", "Q1", "Q2", "Q3", "Q4", "H1", "H2"};
   const std::string_view text = condition.value;
   if (column.value_kind != ValueKind::kTexts || !is_listed(kPeriodColumns, column.name) || text.empty()) return {};
-  if (text.size() >= kYearDigits && is_whole_number(text.substr(0, kYearDigits)) &&
+  if (text.size() >= kYearDigits && parse_whole_number<std::int64_t>(text.substr(0, kYearDigits)) &&
       is_listed(kParts, text.substr(kYearDigits)))
     return {};
   if (column.name != "quarter" && !time_prefix(text).empty()) return {};
@@ -216,7 +211,7 @@ Result<Comparison> compare(const TableColumn& column, const Condition& condition
     if (condition.kind == Kind::kEquals) sql = name + " BETWEEN " + value + " AND " + value + " || '~'";
     return Comparison{std::move(sql), std::string(begins)};
   }
-  if (column.value_kind == ValueKind::kNumbers && !is_whole_number(condition.value))
+  if (column.value_kind == ValueKind::kNumbers && !parse_whole_number<std::int64_t>(condition.value))
     return impossible_value(condition, column.name + " contains whole numbers",
                             "Write amounts in hundredths, such as 1050 for 10.50 carats or US dollars.");
   if (column.enum_type != nullptr && condition.kind == Kind::kEquals) {

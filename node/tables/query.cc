@@ -1,7 +1,6 @@
 #include "node/tables/query.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdint>
 #include <iterator>
 #include <limits>
@@ -9,6 +8,7 @@
 
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
+#include "proto/base/whole_number.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -40,9 +40,7 @@ Result<std::string> decoded(std::string_view text) {
 }
 
 Result<std::size_t> count_of(const std::string& name, const std::string& text, std::size_t most) {
-  std::size_t count = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
-  if (error == std::errc() && end == text.data() + text.size() && count <= most) return count;
+  if (const auto count = parse_whole_number<std::size_t>(text); count && *count <= most) return *count;
   return fail(Reason::BAD_REQUEST, name, "the value must be a whole number from 0 to " + std::to_string(most));
 }
 

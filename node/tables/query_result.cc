@@ -2,8 +2,9 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
-#include <charconv>
 #include <utility>
+
+#include "proto/base/whole_number.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -16,10 +17,9 @@ boost::json::object object_of(const QueryResult& result, const std::vector<Query
   for (std::size_t column = 0; column < row.size(); ++column) {
     const QueryResult::Cell& cell = row[column];
     if (cell.is_null) continue;
-    std::int64_t number = 0;
-    const auto [end, error] = std::from_chars(cell.text.data(), cell.text.data() + cell.text.size(), number);
-    const bool whole = cell.is_number && error == std::errc() && end == cell.text.data() + cell.text.size();
-    object[result.columns[column]] = whole ? boost::json::value(number) : boost::json::value(cell.text);
+    const auto number = parse_whole_number<std::int64_t>(cell.text);
+    object[result.columns[column]] =
+        cell.is_number && number ? boost::json::value(*number) : boost::json::value(cell.text);
   }
   return object;
 }

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
-#include <charconv>
 #include <string>
 #include <utility>
 
@@ -12,17 +11,12 @@
 #include "node/runtime/documents/document_records.h"
 #include "node/runtime/documents/document_service.h"
 #include "node/runtime/platform/log.h"
+#include "proto/base/whole_number.h"
 
 namespace kimberlite::api {
 namespace {
 
 namespace documents = runtime::documents;
-
-std::optional<std::uint64_t> parse_byte_position(std::string_view text) {
-  std::uint64_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
-}
 
 Result<DocumentId> parse_document_id(std::string_view text) {
   if (auto id = DocumentId::parse(text)) return *std::move(id);
@@ -97,8 +91,8 @@ std::optional<ByteRange> parse_byte_range(std::string_view header, std::uint64_t
   if (!header.starts_with(kUnit) || hyphen == std::string_view::npos) return std::nullopt;
   const std::string_view from = header.substr(kUnit.size(), hyphen - kUnit.size());
   const std::string_view to = header.substr(hyphen + 1);
-  const std::optional<std::uint64_t> first = parse_byte_position(from);
-  const std::optional<std::uint64_t> last = parse_byte_position(to);
+  const std::optional<std::uint64_t> first = parse_whole_number<std::uint64_t>(from);
+  const std::optional<std::uint64_t> last = parse_whole_number<std::uint64_t>(to);
   if (from.empty()) return last ? std::optional(ByteRange{bytes - std::min(*last, bytes), bytes}) : std::nullopt;
   if (!first || (!to.empty() && (!last || *last < *first))) return std::nullopt;
   return ByteRange{std::min(*first, bytes), last && *last < bytes ? *last + 1 : bytes};

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
-#include <charconv>
 #include <limits>
 #include <optional>
 #include <ranges>
@@ -20,6 +19,7 @@
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
+#include "proto/base/whole_number.h"
 #include "proto/log/block.h"
 
 namespace kimberlite::api {
@@ -41,12 +41,6 @@ struct ListRange {
   }
 };
 
-std::optional<std::uint64_t> parse_whole_number(std::string_view text) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
-}
-
 Result<ListRange> parse_list_range(std::string_view query) {
   ListRange range;
   std::set<std::string_view> seen;
@@ -56,7 +50,7 @@ Result<ListRange> parse_list_range(std::string_view query) {
     if ((name != "before" && name != "limit") || !seen.insert(name).second)
       return fail(Reason::BAD_REQUEST, "query",
                   "this path accepts only the parameters before and limit, each at most once", "Remove the others.");
-    const auto value = parse_whole_number(parameter.substr(std::min(parameter.size(), name.size() + 1)));
+    const auto value = parse_whole_number<std::uint64_t>(parameter.substr(std::min(parameter.size(), name.size() + 1)));
     if (name == "before" && !value)
       return fail(Reason::BAD_REQUEST, "before", "the value must be a whole number", "Omit it to get the newest page.");
     if (name == "limit" && (!value || *value == 0 || *value > kExplorerPageMax))
@@ -198,7 +192,8 @@ Result<ApiResponse> handle_block(const HttpBackend& backend, const ApiRequest& r
   const auto snapshot = backend.snapshot();
   // Try the digest first, because it may consist only of decimal digits.
   const auto digest = Digest::from_hex(name);
-  const auto number = digest ? snapshot->height_of(*digest).value_or(Height{}).value : parse_whole_number(name);
+  const auto number =
+      digest ? snapshot->height_of(*digest).value_or(Height{}).value : parse_whole_number<std::uint64_t>(name);
   if (!number)
     return fail(Reason::BAD_REQUEST, "block", "a block is named by its height or by its digest of 64 hex digits",
                 "Use a path such as /v1/block/1.");
@@ -221,7 +216,7 @@ Result<ApiResponse> handle_epoch_list(const HttpBackend& backend, const ApiReque
 
 Result<ApiResponse> handle_epoch(const HttpBackend& backend, const ApiRequest& request, std::string_view name) {
   TRY(check_no_parameters(query_string_of(request)));
-  const auto number = parse_whole_number(name);
+  const auto number = parse_whole_number<std::uint64_t>(name);
   if (!number)
     return fail(Reason::BAD_REQUEST, "epoch", "an epoch is named by its number", "Use a path such as /v1/epoch/1.");
   const auto snapshot = backend.snapshot();

@@ -1,7 +1,6 @@
 #include "node/api/http/http_notes.h"
 
 #include <boost/json.hpp>
-#include <chrono>
 #include <cstddef>
 #include <string>
 #include <utility>
@@ -13,6 +12,7 @@
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
+#include "proto/base/wall_clock.h"
 #include "proto/crypto/digest.h"
 #include "proto/crypto/ed25519.h"
 #include "proto/text/message_json.h"
@@ -31,11 +31,6 @@ constexpr std::string_view kDraft = "draft";
 /// The magic bytes of a JPEG file.
 constexpr std::string_view kJpeg = "\xff\xd8\xff";
 
-TimeMs now() {
-  const auto time = std::chrono::system_clock::now().time_since_epoch();
-  return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(time).count()};
-}
-
 Result<void> check_about(const std::string& about) {
   const auto key = about.starts_with(kKeyPrefix) ? from_hex(about.substr(kKeyPrefix.size())) : std::nullopt;
   if (about == kDraft || is_certificate_id(about) || (key && key->size() == PublicKey::kSize)) return {};
@@ -47,7 +42,7 @@ Result<void> check_about(const std::string& about) {
 Result<Note> read_note(const json::object& posted) {
   Note note{.id = 0,
             .about = text_at(posted, "about"),
-            .at = format_time(now()),
+            .at = format_time(wall_clock_now()),
             .public_key = {},
             .text = text_at(posted, "text"),
             .picture = text_at(posted, "picture")};
@@ -80,7 +75,7 @@ void log_note(const HttpBackend& backend, const PublicKey& key, const Note& note
     (is_removed ? activity.before : activity.after)["note"] = note.id;
     if (is_removed && !note.text.empty()) activity.before["text"] = note.text;
   }
-  backend.activity->record({key.hex(), now(), std::move(activity)});
+  backend.activity->record({key.hex(), wall_clock_now(), std::move(activity)});
 }
 
 Result<json::object> apply_notes_request(const HttpBackend& backend, office::Store& notes, const ApiRequest& request,

@@ -1,10 +1,10 @@
 #include "node/api/http/log_events.h"
 
 #include <boost/json.hpp>
-#include <charconv>
 
 #include "node/api/openapi/openapi.h"
 #include "node/tables/query.h"
+#include "proto/base/whole_number.h"
 #include "proto/text/leaf_json.h"
 
 namespace kimberlite::api {
@@ -18,9 +18,7 @@ constexpr std::size_t kPageBytes = 64 * 1024;
 constexpr std::string_view kBeforeFirstLeaf = "-1";
 
 Result<std::uint64_t> index_in(std::string_view text) {
-  std::uint64_t index = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), index);
-  if (error == std::errc() && end == text.data() + text.size()) return index;
+  if (const auto index = parse_whole_number<std::uint64_t>(text)) return *index;
   return fail(Reason::BAD_REQUEST, "from", "expected the index of a log entry, as in /v1/log?from=0");
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <ranges>
 #include <string>
 #include <utility>
@@ -10,6 +9,7 @@
 #include "node/facts/concerns/assessor.h"
 #include "node/facts/verdicts/weight_history.h"
 #include "node/ledger/certificate/record.h"
+#include "proto/base/whole_number.h"
 
 namespace kimberlite::facts {
 namespace {
@@ -71,9 +71,7 @@ std::uint32_t printed_revision(const v1::CertificateRecord& certificate) {
 }
 
 Result<std::uint32_t> parse_revision(std::string_view text) {
-  std::uint32_t revision = 0;
-  const char* const end = std::from_chars(text.data(), text.data() + text.size(), revision).ptr;
-  if (end == text.data() + text.size() && revision > 0) return revision;
+  if (const auto revision = parse_whole_number<std::uint32_t>(text); revision && *revision > 0) return *revision;
   return fail(Reason::BAD_REQUEST, "revision",
               "expected the whole number that the printed certificate shows as its revision",
               "If it shows none, give 1.");

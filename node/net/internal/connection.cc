@@ -14,7 +14,7 @@
 #include <utility>
 
 #include "node/net/hello.h"
-#include "node/net/internal/wall_clock.h"
+#include "proto/base/wall_clock.h"
 
 namespace kimberlite::net {
 namespace {

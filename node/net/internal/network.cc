@@ -9,9 +9,9 @@
 
 #include "node/net/backoff.h"
 #include "node/net/hello.h"
-#include "node/net/internal/wall_clock.h"
 #include "node/net/source.h"
 #include "proto/base/assert.h"
+#include "proto/base/wall_clock.h"
 
 namespace kimberlite::net {
 namespace {

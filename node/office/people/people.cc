@@ -1,7 +1,5 @@
 #include "node/office/people/people.h"
 
-#include <algorithm>
-
 #include "kimberlite/v1/state.pb.h"
 
 namespace kimberlite::office {
@@ -69,11 +67,6 @@ Result<std::vector<KeyStatus>> statuses_of_keys(Store& store, const KeyStatusLoo
   TRY(store.for_each_row("SELECT public_key FROM person_keys WHERE person = ?", {person},
                          [&](const tables::Statement& row) { statuses.push_back(status_of(row.text(0))); }));
   return statuses;
-}
-
-Result<bool> has_live_key(Session& session, std::int64_t person) {
-  TRY_ASSIGN(const auto statuses, statuses_of_keys(session.store, key_statuses(session), person));
-  return std::ranges::any_of(statuses, [](KeyStatus status) { return is_live(status); });
 }
 
 }  // namespace kimberlite::office

@@ -50,6 +50,5 @@ Result<void> link_key(Store& store, std::string_view public_key, std::int64_t pe
 
 /// Returns the status of each of the person's keys.
 Result<std::vector<KeyStatus>> statuses_of_keys(Store& store, const KeyStatusLookup& status_of, std::int64_t person);
-Result<bool> has_live_key(Session& session, std::int64_t person);
 
 }  // namespace kimberlite::office

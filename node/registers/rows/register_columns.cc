@@ -1,7 +1,6 @@
 #include "node/registers/rows/register_columns.h"
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 #include <utility>
 
@@ -15,6 +14,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
+#include "proto/base/whole_number.h"
 #include "proto/crypto/digest.h"
 #include "proto/messages/schema.h"
 
@@ -289,9 +289,7 @@ Result<std::int64_t> RegisterColumns::amount(const Row& row, std::size_t column)
   const std::string cell = value(row, column);
   if (shape_of(field) == Shape::kHundredths) return parse_typed_amount(cell, traits_[column].notation, unit_of(field));
   TRY_ASSIGN(const auto digits, normalize_count(cell, traits_[column].notation));
-  std::uint32_t count = 0;
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), count);
-  if (error == std::errc() && end == digits.data() + digits.size()) return count;
+  if (const auto count = parse_whole_number<std::uint32_t>(digits)) return *count;
   return fail(Reason::BAD_AMOUNT, "", quoted_excerpt(cell) + " is not a valid count",
               "Write a whole number, such as 12.");
 }

@@ -1,15 +1,14 @@
 #include "node/runtime/backup/stored_state.h"
 
 #include <sys/types.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
-#include <cerrno>
 #include <utility>
 
 #include "node/runtime/backup/file_pieces.h"
 #include "node/runtime/daemon/startup.h"
+#include "proto/base/child_process.h"
 #include "proto/base/files.h"
 #include "storage/read_only_store.h"
 
@@ -25,13 +24,6 @@ Result<std::string> run_state_query(const Configuration& configuration, const St
   TRY_ASSIGN(const auto state, storage::open_while_running(configuration.data_dir / "store", stored.genesis.chain_id));
   if (!state.snapshot || state.snapshot->tip().height.value == 0) return std::string();
   return query(stored.genesis, *state.snapshot);
-}
-
-bool has_child_succeeded(pid_t child) {
-  int status = 0;
-  while (::waitpid(child, &status, 0) < 0)
-    if (errno != EINTR) return false;
-  return WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }
 
 }  // namespace
@@ -50,7 +42,7 @@ std::optional<std::string> query_stored_state(const Configuration& configuration
   ::close(ends[1]);
   auto result = content_of([&ends](const Sink& sink) { return read_pieces(ends[0], "pipe", sink); });
   ::close(ends[0]);
-  if (child < 0 || !has_child_succeeded(child) || !result) return std::nullopt;
+  if (child < 0 || !exits_successfully(child) || !result) return std::nullopt;
   return *std::move(result);
 }
 

@@ -6,7 +6,7 @@
 #include <thread>
 #include <utility>
 
-#include "node/net/internal/wall_clock.h"
+#include "proto/base/wall_clock.h"
 #include "proto/log/block.h"
 #include "tests/cluster/bounds/attack.h"
 
@@ -64,7 +64,7 @@ std::string proposal_frame(const AttackContext& context, const ByzantinePeer& by
   header.view = View{view};
   header.height = Height{view};
   header.parent = *Digest::from_bytes(random_bytes(Digest::kSize));
-  header.time_ms = net::wall_clock_now();
+  header.time_ms = wall_clock_now();
   header.proposer = byzantine.code();
   header.count = envelopes;
   header.events_root = header.state_root = header.parent;

@@ -11,8 +11,8 @@
 #include "cli/home/wallet.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/net/internal/wall_clock.h"
 #include "node/net/tls_identity.h"
+#include "proto/base/wall_clock.h"
 #include "proto/log/checkpoint.h"
 #include "proto/messages/envelope.h"
 #include "proto/validators/vote_payload.h"
@@ -53,7 +53,7 @@ std::string unregistered_key_envelope(const DaemonNetwork& network, std::size_t 
   v1::Envelope envelope;
   envelope.set_chain_id(std::string(network.genesis().chain_id.view()));
   envelope.set_participant(codes[0]);
-  envelope.set_not_after_ms(net::wall_clock_now().value + cli::kNotAfterMs);
+  envelope.set_not_after_ms(wall_clock_now().value + cli::kNotAfterMs);
   envelope.set_nonce(cli::random_nonce());
   do {
     *envelope.add_events() = DaemonNetwork::issue_event(codes[0], codes[1], kNumber);
@@ -135,7 +135,7 @@ std::string ByzantinePeer::checkpoint_frame(LogSize size, const Digest& root) co
   const Checkpoint checkpoint{network_.genesis().genesis->network_name(), size, root};
   v1::PeerMessage message;
   auto& cosigned = *message.mutable_cosigned_checkpoint();
-  cosigned.set_time_s(static_cast<std::uint64_t>(net::wall_clock_now().value / 1'000));
+  cosigned.set_time_s(static_cast<std::uint64_t>(wall_clock_now().value / 1'000));
   cosigned.set_cosignature(std::string(cosign_note(checkpoint.text(), cosigned.time_s(), key_).signature.view()));
   auto& out = *cosigned.mutable_checkpoint();
   out.set_size(size.value);

@@ -13,9 +13,9 @@
 
 #include "node/net/frame.h"
 #include "node/net/hello.h"
-#include "node/net/internal/wall_clock.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/release.h"
+#include "proto/base/wall_clock.h"
 #include "tests/unit/net/raw_peer.h"
 #include "tests/unit/net/test_node.h"
 

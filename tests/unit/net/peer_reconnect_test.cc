@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "node/net/hello.h"
-#include "node/net/internal/wall_clock.h"
 #include "node/net/peer_network.h"
+#include "proto/base/wall_clock.h"
 #include "tests/unit/net/raw_peer.h"
 #include "tests/unit/net/test_node.h"
 

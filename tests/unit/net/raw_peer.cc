@@ -16,9 +16,9 @@
 #include <system_error>
 
 #include "node/net/hello.h"
-#include "node/net/internal/wall_clock.h"
 #include "node/net/tls_identity.h"
 #include "proto/base/release.h"
+#include "proto/base/wall_clock.h"
 
 namespace kimberlite::net {
 namespace {

@@ -1,6 +1,6 @@
 #include "tests/unit/net/test_node.h"
 #include "node/net/hello.h"
-#include "node/net/internal/wall_clock.h"
+#include "proto/base/wall_clock.h"
 
 #include <gtest/gtest.h>
 
