@@ -43,6 +43,7 @@
 #include "node/facts/corrected_fields.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
+#include "node/tables/named_cells.h"
 #include "proto/base/assert.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
@@ -366,7 +367,7 @@ std::optional<Result<void>> for_each_table_match(
   query.wait_for = status.final_height();
   const auto named = query_tables(context, query);
   if (!named) return std::nullopt;
-  const auto number = std::ranges::find(named->columns, "key") - named->columns.begin();
+  const auto number = tables::column_index(*named, "key");
   std::vector<std::string> keys;
   for (const auto& row : named->rows) keys.push_back("certificate/" + row.at(number).text);
   std::vector<std::pair<std::string, std::string>> records;

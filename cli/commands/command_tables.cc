@@ -33,6 +33,7 @@
 #include "node/tables/csv.h"
 #include "node/tables/dollars/readable_totals.h"
 #include "node/tables/dollars/unknown_dollars.h"
+#include "node/tables/named_cells.h"
 #include "node/tables/origins/origin_filters.h"
 #include "node/tables/origins/readable_origins.h"
 #include "node/tables/query.h"
@@ -183,9 +184,7 @@ Result<void> check_certificate_visible(const Context& context, const TableOption
   query.table = tables::kCheck;
   query.conditions.emplace_back("number", options.subject);
   TRY_ASSIGN(const auto checked, query_tables(context, query, options.file));
-  const auto state = std::ranges::find(checked.columns, "state");
-  if (state == checked.columns.end() || checked.rows.empty()) return {};
-  if (checked.rows.front().at(state - checked.columns.begin()).text.empty()) return {};
+  if (checked.rows.empty() || tables::cell_text(checked, checked.rows.front(), "state").empty()) return {};
   return fail(Reason::NOT_A_PARTICIPANT, options.subject, "this certificate exists, but you are not allowed to read it",
               "Use --read-as to select the key of a participant, or of a trader named on the certificate.");
 }
@@ -197,8 +196,8 @@ Result<std::string> history_subject(const Context& context, const TableOptions& 
   const auto found = query_tables(
       context, {.table = std::string(tables::kSearch), .conditions = {{"text", options.subject}}}, options.file);
   if (!found) return options.subject;  // The query for the history reports the error.
-  const auto number = std::ranges::find(found->columns, "number") - found->columns.begin();
-  const auto state = std::ranges::find(found->columns, "state") - found->columns.begin();
+  const auto number = tables::column_index(*found, "number");
+  const auto state = tables::column_index(*found, "state");
   std::vector<std::string> in_use;
   std::string newest;
   for (const auto& row : found->rows) {
@@ -253,8 +252,7 @@ QueryResult without_unused_columns(QueryResult result) {
 
 /// Removes the columns of a search result that serve programs. `kimberlite show` prints the importer's report.
 QueryResult without_search_details(QueryResult result) {
-  const auto kept = std::ranges::find(result.columns, "arrived") - result.columns.begin();
-  result.columns.resize(static_cast<std::size_t>(kept));
+  result.columns.resize(tables::column_index(result, "arrived"));
   for (auto& row : result.rows) row.resize(result.columns.size());
   return result;
 }
@@ -264,8 +262,7 @@ QueryResult without_search_details(QueryResult result) {
 std::string network_setting(const Context& context, const TableOptions& options, const char* table, const char* name) {
   const auto found = query_tables(context, {.table = table}, options.file);
   if (!found || found->rows.empty()) return "";
-  const auto column = std::ranges::find(found->columns, name);
-  return column == found->columns.end() ? "" : found->rows.front().at(column - found->columns.begin()).text;
+  return tables::cell_text(*found, found->rows.front(), name);
 }
 
 bool values_are_confidential(const Context& context, const TableOptions& options) {
@@ -314,9 +311,9 @@ void print_explained(const Context& context, const TableOptions& options, const 
 /// concerns.
 void advise_holding_stopped_goods(const ListedConcerns& concerns, const std::vector<std::string>& ids,
                                   QueryResult& today) {
-  const auto event = std::ranges::find(today.columns, "event") - today.columns.begin();
-  const auto next = std::ranges::find(today.columns, "next") - today.columns.begin();
-  if (std::max(event, next) == std::ssize(today.columns)) return;
+  const auto event = tables::column_index(today, "event");
+  const auto next = tables::column_index(today, "next");
+  if (std::max(event, next) == today.columns.size()) return;
   for (std::size_t row = 0; row < ids.size(); ++row)
     if (today.rows[row][event].text == "receipt.confirm" && concerns.has_stop(ids[row]))
       today.rows[row][next] = {"Do not release the goods: kimberlite show " + ids[row]};

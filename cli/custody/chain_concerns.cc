@@ -17,6 +17,7 @@
 #include "cli/nodes/table_queries.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/facts/concerns/proven_records.h"
+#include "node/tables/named_cells.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
 
@@ -47,10 +48,7 @@ struct ChainIds {
 ChainIds assessed_ids_in(const tables::QueryResult& links) {
   ChainIds ids;
   for (const auto& row : links.rows) {
-    const auto cell = [&](std::string_view name) {
-      const auto column = static_cast<std::size_t>(std::ranges::find(links.columns, name) - links.columns.begin());
-      return column < row.size() ? row[column].text : std::string();
-    };
+    const auto cell = [&](std::string_view name) { return tables::cell_text(links, row, name); };
     const bool is_goods = cell("kind") == "certificate" || cell("kind") == "lot";
     if (!is_goods && cell("licence").empty()) continue;
     const std::string id = is_goods ? cell("record") : std::string(kLicenceKeyPrefix) + cell("licence");

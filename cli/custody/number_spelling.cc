@@ -1,8 +1,7 @@
 #include "cli/custody/number_spelling.h"
 
-#include <algorithm>
-
 #include "cli/nodes/table_queries.h"
+#include "node/tables/named_cells.h"
 #include "node/tables/query.h"
 #include "proto/base/formats.h"
 
@@ -27,11 +26,11 @@ std::string spelling_in_tables(const Context& context, const std::string& typed,
                                    .conditions = {{asks_node ? "number" : "text", number}}},
                                   file);
   if (!found) return typed;
-  const auto column = std::ranges::find(found->columns, asks_node ? "id" : "number");
-  if (column == found->columns.end()) return typed;
+  const auto column = tables::column_index(*found, asks_node ? "id" : "number");
+  if (column == found->columns.size()) return typed;
   std::string spelling = typed;
   for (const auto& row : found->rows) {
-    const std::string& id = row.at(column - found->columns.begin()).text;
+    const std::string& id = row.at(column).text;
     // The node must not be able to substitute another certificate.
     if (!is_certificate_id(id) || !has_same_serial(id, number)) continue;
     if (parsed.number.empty() && !is_recorded_id(id)) continue;

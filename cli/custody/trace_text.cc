@@ -18,6 +18,7 @@
 #include "cli/terminal/table.h"
 #include "node/custody/shares.h"
 #include "node/facts/verdicts/vouching.h"
+#include "node/tables/named_cells.h"
 #include "node/tables/query.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
@@ -27,29 +28,17 @@ namespace {
 
 using tables::QueryResult;
 
-/// Returns the number of columns if there is none with this name.
-std::size_t trace_column(const QueryResult& result, std::string_view name) {
-  return static_cast<std::size_t>(std::ranges::find(result.columns, name) - result.columns.begin());
-}
-
 /// Returns "" for NULL and for a missing column.
 std::string trace_cell(const QueryResult& result, std::size_t row, std::string_view name) {
-  const std::size_t column = trace_column(result, name);
-  return column < result.columns.size() ? result.rows[row][column].text : "";
+  return tables::cell_text(result, result.rows[row], name);
 }
 
 void set_trace_cell(QueryResult& result, std::size_t row, std::string_view name, std::string text) {
-  const std::size_t column = trace_column(result, name);
-  if (column < result.columns.size()) result.rows[row][column] = {std::move(text), false, false};
+  if (auto* cell = tables::find_cell(result, result.rows[row], name)) *cell = {std::move(text), false, false};
 }
 
 void drop_trace_columns(QueryResult& result, std::initializer_list<std::string_view> names) {
-  for (const std::string_view name : names) {
-    const std::size_t column = trace_column(result, name);
-    if (column == result.columns.size()) continue;
-    result.columns.erase(result.columns.begin() + static_cast<std::ptrdiff_t>(column));
-    for (auto& row : result.rows) row.erase(row.begin() + static_cast<std::ptrdiff_t>(column));
-  }
+  for (const std::string_view name : names) tables::remove_column(result, name);
 }
 
 bool has_trace_cells(const QueryResult& result, std::string_view name) {
@@ -60,13 +49,13 @@ bool has_trace_cells(const QueryResult& result, std::string_view name) {
 
 void drop_empty_trace_columns(QueryResult& result, std::initializer_list<std::string_view> names) {
   for (const std::string_view name : names)
-    if (!has_trace_cells(result, name)) drop_trace_columns(result, {name});
+    if (!has_trace_cells(result, name)) tables::remove_column(result, name);
 }
 
 /// Moves the column `name` directly before `next`, if that comes earlier.
 void move_trace_column(QueryResult& result, std::string_view name, std::string_view next) {
-  const auto from = static_cast<std::ptrdiff_t>(trace_column(result, name));
-  const auto to = static_cast<std::ptrdiff_t>(trace_column(result, next));
+  const auto from = static_cast<std::ptrdiff_t>(tables::column_index(result, name));
+  const auto to = static_cast<std::ptrdiff_t>(tables::column_index(result, next));
   if (from == std::ssize(result.columns) || to > from) return;
   const auto move = [&](auto& cells) {
     std::rotate(cells.begin() + to, cells.begin() + from, cells.begin() + from + 1);
@@ -177,7 +166,7 @@ std::string readable_voucher(const std::string& voucher, bool is_added) {
 }
 
 bool has_vouchers(const QueryResult& steps) {
-  return trace_column(steps, "vouched_by") < steps.columns.size();
+  return tables::has_column(steps, "vouched_by");
 }
 
 QueryResult readable_trace(QueryResult steps) {

@@ -12,6 +12,7 @@
 
 #include "cli/nodes/table_queries.h"
 #include "node/facts/concerns/title_line.h"
+#include "node/tables/named_cells.h"
 #include "node/tables/query.h"
 #include "node/tables/schema_views.h"
 #include "proto/base/civil_time.h"
@@ -160,10 +161,7 @@ std::vector<std::string> assessed_ids_of(const std::string& table, const tables:
   std::vector<std::string> ids;
   ids.reserve(result.rows.size());
   for (const auto& row : result.rows) {
-    const auto cell = [&](std::string_view name) {
-      const auto column = std::ranges::find(result.columns, name);
-      return column == result.columns.end() ? "" : row.at(column - result.columns.begin()).text;
-    };
+    const auto cell = [&](std::string_view name) { return tables::cell_text(result, row, name); };
     if (table == "today" || table == "work_queue")
       ids.push_back(tables::is_duty_about_certificate(cell("record"), cell("about")) ? cell("about") : "");
     else if (table == "stock")

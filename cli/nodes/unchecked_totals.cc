@@ -3,11 +3,11 @@
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
 
-#include <algorithm>
 #include <cstddef>
 
 #include "cli/nodes/table_queries.h"
 #include "node/tables/dollars/readable_totals.h"
+#include "node/tables/named_cells.h"
 #include "proto/base/printable.h"
 
 namespace kimberlite::cli {
@@ -25,10 +25,7 @@ void print_unchecked_totals(const Context& context, std::string_view key, const 
   }
   bool has_notes = false;
   for (const auto& row : totals->rows) {
-    const auto text = [&](std::string_view column) -> const std::string& {
-      return row.at(static_cast<std::size_t>(std::ranges::find(totals->columns, column) - totals->columns.begin()))
-          .text;
-    };
+    const auto text = [&](std::string_view column) { return row.at(tables::column_index(*totals, column)).text; };
     const std::string id = absl::StrCat(text("participant"), "-", text("flow"), "-", text("quarter"));
     std::size_t count = 0;
     if (!id.starts_with(key.substr(kProvenTotalKey.size())) || !absl::SimpleAtoi(text(count_column), &count)) continue;

@@ -15,6 +15,7 @@
 
 #include "node/registers/export/ledger_download.h"
 #include "node/registers/export/typed_sheet.h"
+#include "node/tables/named_cells.h"
 #include "node/tables/row_filter.h"
 #include "node/tables/rows.h"
 #include "proto/text/countries.h"
@@ -157,7 +158,7 @@ Result<std::vector<std::string>> selected_numbers(tables::Rows& rows) {
   std::vector<std::string> numbers;
   for (bool more = true; more && numbers.size() <= kWorkbookCertificatesMax;) {
     TRY_ASSIGN(auto batch, rows.next(kWorkbookBatchRows));
-    const auto column = std::ranges::find(batch.columns, "number") - batch.columns.begin();
+    const auto column = tables::column_index(batch, "number");
     for (auto& row : batch.rows) numbers.push_back(std::move(row.at(column).text));
     more = batch.more;
   }

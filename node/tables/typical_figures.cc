@@ -1,6 +1,7 @@
 #include "node/tables/typical_figures.h"
 
-#include <charconv>
+#include "node/tables/named_cells.h"
+#include "proto/base/whole_number.h"
 
 namespace kimberlite::tables {
 
@@ -11,13 +12,10 @@ Query usual_query(const std::string& exporter) {
 UsualFigures usual_figures(const QueryResult& result) {
   UsualFigures figures;
   if (result.rows.empty()) return figures;
-  for (std::size_t column = 0; column < result.columns.size(); ++column) {
-    const std::string& text = result.rows.front()[column].text;
-    std::int64_t* figure = result.columns[column] == "carat_cents"          ? &figures.carat_cents
-                           : result.columns[column] == "weight_centicarats" ? &figures.weight_centicarats
-                                                                            : nullptr;
-    if (figure != nullptr) std::from_chars(text.data(), text.data() + text.size(), *figure);
-  }
+  const auto& row = result.rows.front();
+  figures.carat_cents = parse_whole_number<std::int64_t>(cell_text(result, row, "carat_cents")).value_or(0);
+  figures.weight_centicarats =
+      parse_whole_number<std::int64_t>(cell_text(result, row, "weight_centicarats")).value_or(0);
   return figures;
 }
 

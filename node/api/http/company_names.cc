@@ -1,6 +1,5 @@
 #include "node/api/http/company_names.h"
 
-#include <algorithm>
 #include <atomic>
 #include <chrono>
 
@@ -9,6 +8,7 @@
 #include "node/office/companies.h"
 #include "node/office/parties/certificate_names.h"
 #include "node/runtime/private_data/ledger_position.h"
+#include "node/tables/named_cells.h"
 #include "node/tables/sqlite.h"
 #include "proto/base/text_normalization.h"
 
@@ -42,8 +42,7 @@ Result<NamesOfCompanies> names_in(office::Store& store) {
 
 /// The column `owner` names a trader only in the view `stock`.
 bool has_trader_column(const tables::Query& query, const tables::QueryResult& result, const TraderColumn& column) {
-  return std::ranges::find(result.columns, column.trader) != result.columns.end() &&
-         (column.trader != "owner" || query.table == "stock");
+  return tables::has_column(result, column.trader) && (column.trader != "owner" || query.table == "stock");
 }
 
 /// Returns a session that only reads names, and so needs no user and no time.
@@ -140,8 +139,7 @@ Result<std::string> CompanyColumns::own_name(const office::Session& session, con
 // A sum has only the columns that it is grouped by, but a condition can still tell the participant.
 std::string CompanyColumns::cell_or_condition(const tables::QueryResult& result, std::size_t row,
                                               std::string_view column) const {
-  if (const auto at = std::ranges::find(result.columns, column); at != result.columns.end())
-    return result.rows[row][static_cast<std::size_t>(at - result.columns.begin())].text;
+  if (const auto* cell = tables::find_cell(result, result.rows[row], column)) return cell->text;
   for (const tables::Condition& condition : query_.conditions)
     if (condition.column == column && condition.kind == tables::Condition::Kind::kEquals) return condition.value;
   return {};

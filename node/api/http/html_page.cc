@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "node/tables/anomaly_figures.h"
+#include "node/tables/named_cells.h"
 #include "node/tables/origins/origin_filters.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -103,13 +104,9 @@ constexpr std::string_view kYearbook = "yearbook";
 /// If a query result has a column with this name, its HTML page has one section for each value in that column.
 constexpr std::string_view kSection = "section";
 
-std::size_t column_named(const tables::QueryResult& result, std::string_view name) {
-  return static_cast<std::size_t>(std::ranges::find(result.columns, name) - result.columns.begin());
-}
-
 /// Returns the participant's code as a link to its annual report, or as plain text if the row has no year.
 std::string link_to_year(const tables::QueryResult& result, std::size_t row, const std::string& participant) {
-  const std::size_t year = column_named(result, "year");
+  const std::size_t year = tables::column_index(result, "year");
   if (year == result.columns.size() || participant == "all") return escape_html(participant);
   return link({.table = std::string(kYearbook),
                .conditions = {{"participant", participant}, {"year", result.rows[row][year].text}},
@@ -229,13 +226,13 @@ std::string table_page(std::string_view network_name, const tables::Query& query
   if (result.rows.empty()) return html_page(title_of(query.table), body + "<p>No rows match this query.</p>\n");
   if (has_confidential_values && has_empty_dollars(result))
     body += "<p>Values are confidential on this network. An empty amount in US dollars does not mean zero.</p>\n";
-  const std::size_t section = column_named(result, kSection);
+  const std::size_t section = tables::column_index(result, kSection);
   if (section == result.columns.size())
     return html_page(title_of(query.table),
                      body + table_of(tables::without_anomaly_figures(result), 0, 0, result.rows.size()));
   const auto name_of = [&](std::size_t row) {
-    return result.rows[row][column_named(result, "name")].text + ", " +
-           result.rows[row][column_named(result, "year")].text;
+    return result.rows[row][tables::column_index(result, "name")].text + ", " +
+           result.rows[row][tables::column_index(result, "year")].text;
   };
   for (std::size_t row = 0, end = 0; row < result.rows.size(); row = end) {
     const auto same = [&](std::size_t other) {

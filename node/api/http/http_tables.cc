@@ -29,6 +29,7 @@
 #include "node/registers/export/typed_sheet.h"
 #include "node/runtime/daemon/tables_state.h"
 #include "node/tables/csv.h"
+#include "node/tables/named_cells.h"
 #include "node/tables/row_filter.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -138,9 +139,7 @@ Result<std::vector<FeedDuty>> dated_duties(tables::Database& database, const Que
   std::vector<FeedDuty> duties;
   duties.reserve(result.rows.size());
   for (const auto& row : result.rows) {
-    const auto cell = [&](std::string_view name) {
-      return row.at(std::ranges::find(result.columns, name) - result.columns.begin()).text;
-    };
+    const auto cell = [&](std::string_view name) { return row.at(tables::column_index(result, name)).text; };
     FeedDuty& duty = duties.emplace_back(cell("participant"), cell("duty"), cell("about"), cell("due"), cell("partner"),
                                          cell("record"), cell("page"), cell("next"), began);
     duty.updated.value = std::max(began.value, caused[{duty.record, duty.about}]);
@@ -204,9 +203,7 @@ Result<tables::PartyNames> party_names(tables::Database& database) {
   for (const char* table : {"participants", "observers"}) {
     auto rows = tables::Rows::open(database, {.table = table, .limit = tables::kAllRows});
     TRY_ASSIGN(const auto all, rows ? rows->next(tables::kRowsMax) : std::unexpected(rows.error()));
-    const auto place = [&](std::string_view name) {
-      return std::ranges::find(all.columns, name) - all.columns.begin();
-    };
+    const auto place = [&](std::string_view name) { return tables::column_index(all, name); };
     for (const auto& row : all.rows) names[row.at(place("key")).text] = row.at(place("name")).text;
   }
   return names;

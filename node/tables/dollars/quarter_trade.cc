@@ -1,9 +1,10 @@
 #include "node/tables/dollars/quarter_trade.h"
 
-#include <charconv>
 #include <cstdint>
 
+#include "node/tables/named_cells.h"
 #include "proto/base/decimal.h"
+#include "proto/base/whole_number.h"
 
 namespace kimberlite::tables {
 
@@ -17,17 +18,9 @@ Query quarter_trade_query(const std::string& participant, const std::string& qua
 v1::TradeFigures quarter_figures(const QueryResult& result, std::string_view flow) {
   v1::TradeFigures figures;
   for (const auto& row : result.rows) {
-    std::uint32_t certificates = 0;
-    std::int64_t centicarats = 0;
-    bool has_flow = false;
-    for (std::size_t column = 0; column < result.columns.size(); ++column) {
-      const std::string& text = row[column].text;
-      if (result.columns[column] == "flow") has_flow = text == flow;
-      if (result.columns[column] == "certificates")
-        std::from_chars(text.data(), text.data() + text.size(), certificates);
-      if (result.columns[column] == "centicarats") std::from_chars(text.data(), text.data() + text.size(), centicarats);
-    }
-    if (!has_flow) continue;
+    if (cell_text(result, row, "flow") != flow) continue;
+    const auto certificates = parse_whole_number<std::uint32_t>(cell_text(result, row, "certificates")).value_or(0);
+    const auto centicarats = parse_whole_number<std::int64_t>(cell_text(result, row, "centicarats")).value_or(0);
     figures.set_certificates(figures.certificates() + certificates);
     // The rules refuse a weight that is large enough to overflow.
     figures.set_weight_centicarats(checked_add(figures.weight_centicarats(), centicarats).value_or(centicarats));
@@ -42,13 +35,9 @@ Query filed_report_query(const std::string& participant, const std::string& quar
 std::set<v1::TradeFlow> outdated_flows(const QueryResult& result) {
   std::set<v1::TradeFlow> flows;
   for (const auto& row : result.rows) {
-    bool is_outdated = false;
-    std::string_view what;
-    for (std::size_t column = 0; column < result.columns.size(); ++column) {
-      if (result.columns[column] == "outdated") is_outdated = !row[column].is_null;
-      if (result.columns[column] == "what") what = row[column].text;
-    }
-    if (is_outdated && !what.ends_with("_usd"))
+    const QueryResult::Cell* outdated = find_cell(result, row, "outdated");
+    const std::string what = cell_text(result, row, "what");
+    if (outdated != nullptr && !outdated->is_null && !what.ends_with("_usd"))
       flows.insert(what.starts_with("export_") ? v1::TRADE_FLOW_EXPORT : v1::TRADE_FLOW_IMPORT);
   }
   return flows;

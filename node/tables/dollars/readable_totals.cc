@@ -3,27 +3,20 @@
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
 
-#include <algorithm>
 #include <cstdint>
 #include <vector>
 
+#include "node/tables/named_cells.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::tables {
 namespace {
 
-/// Returns null if the result has no such column.
-QueryResult::Cell* cell_in_column(const QueryResult& result, std::vector<QueryResult::Cell>& row,
-                                  std::string_view column) {
-  const auto found = std::ranges::find(result.columns, column);
-  return found == result.columns.end() ? nullptr : &row[static_cast<std::size_t>(found - result.columns.begin())];
-}
-
 /// The table `reported` has hundredths of the quantity that the column `what` names, even if that is a count.
 void scale_reported_figures(const QueryResult& result, std::vector<QueryResult::Cell>& row) {
-  const QueryResult::Cell* what = cell_in_column(result, row, "what");
+  const QueryResult::Cell* what = find_cell(result, row, "what");
   for (const std::string_view column : {"reported", "ledger"}) {
-    QueryResult::Cell* cell = cell_in_column(result, row, column);
+    QueryResult::Cell* cell = find_cell(result, row, column);
     std::int64_t hundredths = 0;
     if (cell == nullptr || !cell->is_number || !absl::SimpleAtoi(cell->text, &hundredths)) continue;
     cell->text = format_hundredths_grouped(hundredths);
@@ -49,7 +42,7 @@ bool make_totals_readable(std::string_view table, QueryResult& result) {
       // Only the last quarter of a span has the span's total and its count.
       const bool has_count = absl::SimpleAtoi(row[column].text, &count);
       QueryResult::Cell* status =
-          cell_in_column(result, row, name.substr(0, name.size() - kUncheckedEntries.size()) + "status");
+          find_cell(result, row, name.substr(0, name.size() - kUncheckedEntries.size()) + "status");
       if (status != nullptr && status->text == "proven") status->text = has_count ? proven_status(count) : "in span";
       if (count == 0) row[column] = {"", true, false};
       has_unchecked = has_unchecked || count != 0;

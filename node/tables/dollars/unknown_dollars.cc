@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string>
 
+#include "node/tables/named_cells.h"
+
 namespace kimberlite::tables {
 namespace {
 
@@ -49,13 +51,9 @@ struct NamedRow {
 
   /// Returns null if the result has no such column.
   [[nodiscard]] const QueryResult::Cell* find(std::string_view column) const {
-    const auto found = std::ranges::find(result.columns, column);
-    return found == result.columns.end() ? nullptr : &cells[static_cast<std::size_t>(found - result.columns.begin())];
+    return find_cell(result, cells, column);
   }
-  [[nodiscard]] std::string_view text(std::string_view column) const {
-    const QueryResult::Cell* cell = find(column);
-    return cell == nullptr ? std::string_view() : std::string_view(cell->text);
-  }
+  [[nodiscard]] std::string text(std::string_view column) const { return cell_text(result, cells, column); }
 };
 
 const UnknownCause* cause_of_status(std::string_view status) {

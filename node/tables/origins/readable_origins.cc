@@ -12,6 +12,7 @@
 
 #include "node/facts/phase.h"
 #include "node/tables/custody/trade_tables.h"
+#include "node/tables/named_cells.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::tables {
@@ -43,48 +44,31 @@ constexpr std::string_view kAllocationFootnote =
 constexpr std::string_view kUnreleasedFootnote =
     "A voided, expired or returned certificate keeps the carats of its notes until `kimberlite export release`.";
 
-/// Returns the column's index, or the number of columns if there is no such column.
-std::ptrdiff_t place_in_result(const QueryResult& result, std::string_view column) {
-  return std::ranges::find(result.columns, column) - result.columns.begin();
-}
-
-bool result_has(const QueryResult& result, std::string_view column) {
-  return place_in_result(result, column) < std::ssize(result.columns);
-}
-
 bool shows_figure(const QueryResult& result, std::string_view column) {
-  const std::ptrdiff_t place = place_in_result(result, column);
-  return result_has(result, column) && std::ranges::any_of(result.rows, [&](const auto& row) {
+  const std::size_t place = column_index(result, column);
+  return has_column(result, column) && std::ranges::any_of(result.rows, [&](const auto& row) {
            return !row[place].is_null && row[place].text != "0";
          });
 }
 
 bool shows_ended_certificate(const QueryResult& result) {
-  const std::ptrdiff_t place = place_in_result(result, "state");
-  return result_has(result, "state") && std::ranges::any_of(result.rows, [&](const auto& row) {
-           return facts::is_in_phase(row[place].text, {facts::kUnused, facts::kReturned});
-         });
+  return std::ranges::any_of(result.rows, [&](const auto& row) {
+    return facts::is_in_phase(cell_text(result, row, "state"), {facts::kUnused, facts::kReturned});
+  });
 }
 
 /// Returns nullopt if the column is missing, or has anything but weights.
 std::optional<std::int64_t> total_in_result(const QueryResult& result, std::string_view column) {
-  if (!result_has(result, column)) return std::nullopt;
+  if (!has_column(result, column)) return std::nullopt;
   std::int64_t total = 0;
   for (const auto& row : result.rows) {
     std::int64_t weight = 0;
-    if (!absl::SimpleAtoi(row[place_in_result(result, column)].text, &weight) || weight < 0 ||
+    if (!absl::SimpleAtoi(row[column_index(result, column)].text, &weight) || weight < 0 ||
         weight > std::numeric_limits<std::int64_t>::max() - total)
       return std::nullopt;
     total += weight;
   }
   return total;
-}
-
-void remove_from_result(QueryResult& result, std::string_view column) {
-  if (!result_has(result, column)) return;
-  const std::ptrdiff_t place = place_in_result(result, column);
-  result.columns.erase(result.columns.begin() + place);
-  for (auto& row : result.rows) row.erase(row.begin() + place);
 }
 
 }  // namespace
@@ -101,22 +85,19 @@ std::vector<std::string_view> make_origins_readable(std::string_view table, Quer
             "Stones count again at each border that they cross. Goods of unknown origin count under \"unknown\"."};
   for (const OptionalFigure& figure : kOptionalFigures)
     if (!shows_figure(result, figure.column))
-      remove_from_result(result, figure.column);
+      remove_column(result, figure.column);
     else if (!figure.footnote.empty())
       footnotes.push_back(figure.footnote);
   if (shows_figure(result, "allocated") || shows_figure(result, "allocated_centicarats"))
     footnotes.push_back(kAllocationFootnote);
   if (shows_ended_certificate(result)) footnotes.push_back(kUnreleasedFootnote);
   // In a result with sums, the following columns are those that the user groups by.
-  if (result_has(result, "rows")) return footnotes;
-  remove_from_result(result, "year");
-  remove_from_result(result, "in_stock");
-  if (!shows_figure(result, "allocated")) remove_from_result(result, "allocated");
-  if (result_has(result, "allocated"))
-    for (auto& row : result.rows) {
-      QueryResult::Cell& flag = row[place_in_result(result, "allocated")];
-      flag = {flag.text == "1" ? "allocated, not tracked" : "no"};
-    }
+  if (has_column(result, "rows")) return footnotes;
+  remove_column(result, "year");
+  remove_column(result, "in_stock");
+  if (!shows_figure(result, "allocated")) remove_column(result, "allocated");
+  for (auto& row : result.rows)
+    if (auto* flag = find_cell(result, row, "allocated")) *flag = {flag->text == "1" ? "allocated, not tracked" : "no"};
   return footnotes;
 }
 

@@ -7,17 +7,16 @@
 #include <string>
 #include <vector>
 
+#include "node/tables/named_cells.h"
+
 namespace kimberlite::tables {
 namespace {
 
 /// A longer list of sources would make every row of a table too wide.
 constexpr std::ptrdiff_t kListedSourcesMax = 3;
 
-void reword_stock_row(const std::vector<std::string>& columns, std::vector<QueryResult::Cell>& row) {
-  const auto cell = [&](std::string_view name) -> QueryResult::Cell* {
-    const auto found = std::ranges::find(columns, name);
-    return found == columns.end() ? nullptr : &row.at(found - columns.begin());
-  };
+void reword_stock_row(const QueryResult& result, std::vector<QueryResult::Cell>& row) {
+  const auto cell = [&](std::string_view name) { return find_cell(result, row, name); };
   if (auto* flag = cell("allocated")) *flag = {flag->text == "1" ? "allocated, not tracked" : "no"};
   for (const char* name : {"cancelled", "upper_bound"})
     if (auto* flag = cell(name)) *flag = {flag->text == "1" ? "yes" : "no"};
@@ -37,7 +36,7 @@ bool shows_remaining_stock(std::string_view table) {
 
 QueryResult with_readable_stock(std::string_view table, QueryResult result) {
   if (shows_remaining_stock(table) || table == "written_off" || table == "draws")
-    for (auto& row : result.rows) reword_stock_row(result.columns, row);
+    for (auto& row : result.rows) reword_stock_row(result, row);
   return result;
 }
 
