@@ -128,11 +128,9 @@ Result<Servers> start(const runtime::Configuration& configuration, const Running
              runtime::Node::start(configuration, node_software(), ended, [&settings] { return settings.status(); }));
   servers.node = std::move(node);
   const auto& certificate = settings.certificate();
-  TRY_ASSIGN(auto http,
+  TRY_ASSIGN(servers.http,
              api::HttpServer::start(configuration.listen_http, api::make_http_backend(*servers.node), certificate));
-  servers.http = std::move(http);
-  TRY_ASSIGN(auto grpc, api::GrpcServer::start(configuration.listen_grpc, *servers.node, certificate));
-  servers.grpc = std::move(grpc);
+  TRY_ASSIGN(servers.grpc, api::GrpcServer::start(configuration.listen_grpc, *servers.node, certificate));
   return servers;
 }
 

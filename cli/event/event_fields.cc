@@ -33,8 +33,7 @@ Result<void> resolve_entry_files(const FieldDescriptor& list, json::value& entry
     const FieldDescriptor& part = *type->field(index);
     if (field_option(part).form() != v1::FieldOption::PUBLIC_KEY && !field_option(part).of_document()) continue;
     json::value& value = entry.as_object()[json_name(part)];
-    TRY_ASSIGN(const auto resolved, resolve_argument(part, json_text(value), sources));
-    value = resolved;
+    TRY_ASSIGN(value, resolve_argument(part, json_text(value), sources));
   }
   return {};
 }
@@ -113,12 +112,10 @@ Result<json::object> fields_for(const EventVerb& verb, const EventArguments& arg
   const auto put = [&](const FieldDescriptor& field, const std::string& text) -> Result<void> {
     if (text.empty()) return {};
     if (field.message_type() != nullptr) {
-      TRY_ASSIGN(auto parts, entry_from_text(field, text));
-      fields[json_name(field)] = std::move(parts);
+      TRY_ASSIGN(fields[json_name(field)], entry_from_text(field, text));
       return {};
     }
-    TRY_ASSIGN(const auto value, resolve_argument(field, text, sources));
-    fields[json_name(field)] = value;
+    TRY_ASSIGN(fields[json_name(field)], resolve_argument(field, text, sources));
     return {};
   };
   TRY(put(*verb.first, arguments.first));

@@ -499,8 +499,7 @@ Result<void> EventSubmission::add_key_proofs(const std::string& party, const Pro
   if (const std::string motion = authorizing_motion(open_event(event).value()); !proposes && !motion.empty() && status_)
     if (const auto decided = event_of_motion(motion, context_, config_); decided && *decided == event_to_json(event))
       return {};
-  TRY_ASSIGN(auto proven, with_possession_proofs(event, sources, genesis_.chain_id, party));
-  event = std::move(proven);
+  TRY_ASSIGN(event, with_possession_proofs(event, sources, genesis_.chain_id, party));
   return {};
 }
 
@@ -551,8 +550,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
       motion.error().message.add_remedy("If the network has already been upgraded, give its version with --rules.");
     TRY(motion);
     fields = *std::move(motion);
-    TRY_ASSIGN(auto opening, event_from_json(fields));
-    event = std::move(opening);
+    TRY_ASSIGN(event, event_from_json(fields));
   }
   const auto envelope = sign(party, event, fields, arguments.holder);
   return envelope ? submit_signed(party, event, *envelope) : outcome_without_signature(envelope.error());
@@ -562,8 +560,7 @@ Result<Verdict> EventSubmission::submit_raw(const EventArguments& arguments) {
   apply_send_options(arguments);
   if (arguments.raw.find('{') == std::string::npos) return submit_file(arguments);
   TRY_ASSIGN(const auto object, parse_object(arguments.raw, "EVENT"));
-  TRY_ASSIGN(auto parsed, event_from_json(object));
-  v1::Event event = std::move(parsed);
+  TRY_ASSIGN(v1::Event event, event_from_json(object));
   const auto* actor = object.if_contains("actor");
   std::string party = !arguments.party.empty() ? arguments.party : actor == nullptr ? "" : json_text(*actor);
   if (party.empty())

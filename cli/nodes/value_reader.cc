@@ -92,8 +92,7 @@ Result<ValueReader> ValueReader::create(const GlobalOptions& options, const Clie
   reader.config_ = config;
   reader.chain_id_ = genesis->chain_id;
   reader.is_confidential_ = true;
-  TRY_ASSIGN(auto keyring, load_keyring(options, genesis->chain_id));
-  reader.shared_keyring_ = std::move(keyring);
+  TRY_ASSIGN(reader.shared_keyring_, load_keyring(options, genesis->chain_id));
   if (!options.read_as.empty()) reader.readers_ = std::vector{options.read_as.substr(0, options.read_as.find('/'))};
   return reader;
 }

@@ -98,8 +98,7 @@ grpc::ServerUnaryReactor* LedgerService::GetState(grpc::CallbackServerContext* c
   const auto snapshot = node_.snapshot();
   std::optional<std::string> value;
   const auto may = [&](const access::Reader& reader) -> Result<void> {
-    TRY_ASSIGN(auto shown, redacted_record(reader, request->key(), snapshot->get(request->key()), &*snapshot));
-    value = std::move(shown);
+    TRY_ASSIGN(value, redacted_record(reader, request->key(), snapshot->get(request->key()), &*snapshot));
     return {};
   };
   if (const auto reader = node_.reader(caller_of(*context), may); !reader) return refuse(*context, reader.error());

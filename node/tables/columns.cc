@@ -95,13 +95,12 @@ Result<std::vector<std::string>> tables_of(Database& database, const Visibility&
 
 /// Returns the error for a table that does not exist or is not visible. It suggests visible tables with similar names.
 std::unexpected<Error> unknown_table(Database& database, const std::string& table, const Visibility& visibility) {
-  const auto tables = tables_of(database, visibility);
-  if (!tables) return std::unexpected(tables.error());
+  TRY_ASSIGN(const auto tables, tables_of(database, visibility));
   std::vector<std::string> alike;
-  std::ranges::copy_if(*tables, std::back_inserter(alike),
+  std::ranges::copy_if(tables, std::back_inserter(alike),
                        [&](const std::string& name) { return name.find(table) != std::string::npos; });
   return fail(Reason::NOT_FOUND, "table", "there is no table " + quoted_excerpt(table),
-              "Use one of these tables: " + listed(table.empty() || alike.empty() ? *tables : alike) + ".");
+              "Use one of these tables: " + listed(table.empty() || alike.empty() ? tables : alike) + ".");
 }
 
 bool is_number(std::string_view text) {

@@ -408,8 +408,7 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
     TRY(statement);
     Rows all(database, std::move(query), std::move(as_of), *std::move(statement), std::move(cursor_columns));
     all.access_ = result_access(all.statement_, all.query_, is_virtual, visibility);
-    TRY_ASSIGN(const auto found, all.statement_.step());
-    all.has_pending_row_ = found;
+    TRY_ASSIGN(all.has_pending_row_, all.statement_.step());
     // The fixed statement of a virtual table has no OFFSET clause.
     for (std::size_t skipped = 0; is_virtual && all.has_pending_row_ && skipped < all.query_.offset; ++skipped) {
       TRY_ASSIGN(const bool more, all.statement_.step());
@@ -481,8 +480,7 @@ Result<QueryResult> Rows::next(std::size_t count) {
       else
         row.push_back({statement_.text(column), false, statement_.is_number(column)});
     }
-    TRY_ASSIGN(const auto more, statement_.step());
-    has_pending_row_ = more;
+    TRY_ASSIGN(has_pending_row_, statement_.step());
   }
   result.more = has_pending_row_;
   return result;

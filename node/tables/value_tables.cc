@@ -82,8 +82,7 @@ Result<bool> has_confidential_values(Database& database) {
 }
 
 Result<void> ValueTables::read_confidentiality(Database& database) {
-  TRY_ASSIGN(const bool found, has_confidential_values(database));
-  is_confidential_ = found;
+  TRY_ASSIGN(is_confidential_, has_confidential_values(database));
   return {};
 }
 

@@ -63,8 +63,7 @@ Result<ApiResponse> handle_actions(const HttpBackend& backend, const ApiRequest&
   std::optional<std::string> value;
   const auto check_access = [&](const access::Reader& identity) -> Result<void> {
     if (!hex.empty()) TRY(access::may_dry_run(identity, hex));
-    TRY_ASSIGN(auto shown, access::redacted_record(identity, record, snapshot->get(record), &*snapshot));
-    value = std::move(shown);
+    TRY_ASSIGN(value, access::redacted_record(identity, record, snapshot->get(record), &*snapshot));
     return {};
   };
   TRY_ASSIGN(const auto reader, backend.authorize(request.caller, check_access));

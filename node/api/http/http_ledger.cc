@@ -112,8 +112,7 @@ Result<ApiResponse> handle_record(const HttpBackend& backend, const ApiRequest& 
   const auto snapshot = backend.snapshot();
   std::optional<std::string> value;
   const auto check_access = [&](const access::Reader& reader) -> Result<void> {
-    TRY_ASSIGN(auto shown, redacted_record(reader, key, snapshot->get(key), &*snapshot));
-    value = std::move(shown);
+    TRY_ASSIGN(value, redacted_record(reader, key, snapshot->get(key), &*snapshot));
     return {};
   };
   TRY(backend.authorize(request.caller, check_access));

@@ -172,8 +172,7 @@ class RunningNode final : public Node {
       engine_->start(*network_);
       check_readiness();
     });
-    TRY_ASSIGN(auto network, net::PeerNetwork::start(network_options(), startup_.key, handlers()));
-    network_ = std::move(network);
+    TRY_ASSIGN(network_, net::PeerNetwork::start(network_options(), startup_.key, handlers()));
     documents_.start(*network_);
     boost::asio::post(journal_thread_, [] { name_thread("kimberlite-vote"); });
     boost::asio::post(store_thread_, [] { name_thread("kimberlite-disk"); });

@@ -72,8 +72,7 @@ class SnapshotBootstrap {
     options.software = net::software_with_rules(software_, ledger::newest_supported_rules_version());
     options.final_height = [] { return std::uint64_t{0}; };
     options.peers = membership_.peers();
-    TRY_ASSIGN(auto network, net::PeerNetwork::start(std::move(options), identity_.key, handlers()));
-    network_ = std::move(network);
+    TRY_ASSIGN(network_, net::PeerNetwork::start(std::move(options), identity_.key, handlers()));
     boost::asio::post(context_, [this] {
       sync_.start();
       discover_peers();

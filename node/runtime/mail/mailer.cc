@@ -174,8 +174,7 @@ Result<bool> Mailer::work() {
 Result<bool> Mailer::follow_log() {
   LogCursor cursor;
   TRY(with_outbox([&](Outbox& outbox) -> Result<void> {
-    TRY_ASSIGN(const LogCursor stored, outbox.cursor());
-    cursor = stored;
+    TRY_ASSIGN(cursor, outbox.cursor());
     return {};
   }));
   const std::uint64_t log_size = parts_.log_size().value;
@@ -269,8 +268,7 @@ Result<bool> Mailer::deliver_next(bool may_send) {
     TRY(remove_finished(outbox));
     TRY_ASSIGN(const auto expired, outbox.expire(wall_now_ms()));
     if (expired > 0) drop(static_cast<std::uint64_t>(expired), "sendmail did not accept them in time");
-    TRY_ASSIGN(auto due, outbox.next_due(wall_now_ms()));
-    mail = std::move(due);
+    TRY_ASSIGN(mail, outbox.next_due(wall_now_ms()));
     return {};
   }));
   if (!mail || !may_send) return false;
