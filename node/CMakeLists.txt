@@ -19,7 +19,7 @@ target_link_libraries(kimberlite_access
 
 file(GLOB custody_sources CONFIGURE_DEPENDS custody/*.cc)
 add_library(kimberlite_custody STATIC ${custody_sources})
-target_link_libraries(kimberlite_custody PUBLIC kimberlite_proto kimberlite_ledger PRIVATE kimberlite_warnings)
+target_link_libraries(kimberlite_custody PUBLIC kimberlite_facts PRIVATE kimberlite_warnings)
 
 # Embeds the SQL files that define the query views into the program.
 file(GLOB views CONFIGURE_DEPENDS tables/views/*.sql)

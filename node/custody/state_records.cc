@@ -12,6 +12,8 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/custody/shares.h"
 #include "node/custody/step.h"
+#include "node/facts/phase.h"
+#include "node/facts/verdicts/vouching.h"
 #include "node/ledger/certificate/ship.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
@@ -54,10 +56,6 @@ std::string enum_text(Enum number) {
   return known != nullptr ? value_name(*known) : std::to_string(number);
 }
 
-std::string voucher_text(v1::Voucher voucher, v1::Voucher if_absent) {
-  return enum_text(voucher == v1::VOUCHER_UNSPECIFIED ? if_absent : voucher);
-}
-
 std::string date_text(std::int32_t day) {
   return day == 0 ? "" : format_date(day);
 }
@@ -69,7 +67,7 @@ std::string time_text(std::int64_t time_ms) {
 Goods goods_of(const std::string& name, const v1::CertificateRecord& record) {
   Goods goods{.name = name,
               .origins = origins_text(record),
-              .vouched_by = voucher_text(record.vouched_by(), v1::VOUCHER_EXPORTER),
+              .vouched_by = enum_text(facts::certificate_voucher(record)),
               .weight_centicarats = record.weight_centicarats(),
               .drawn_centicarats = record.drawn_centicarats(),
               .is_production = record.basis() == v1::BASIS_PRODUCTION,
@@ -87,8 +85,7 @@ Goods goods_of(const std::string& name, const v1::CertificateRecord& record) {
               .written_off_centicarats = record.written_off_centicarats(),
               .stocked_centicarats = record.received_centicarats(),
               .ban_exception = record.ban_exception()};
-  if (record.received_ms() != 0)
-    goods.receipt_vouched_by = voucher_text(record.receipt_vouched_by(), v1::VOUCHER_IMPORTER);
+  if (record.received_ms() != 0) goods.receipt_vouched_by = enum_text(facts::receipt_voucher(record));
   for (const v1::Source& source : record.sources())
     goods.sources.emplace_back(source.number(), source.weight_centicarats());
   return goods;
@@ -188,9 +185,7 @@ Correction chain_correction_of(const RecordName& about, const v1::CorrectionReco
 }  // namespace
 
 bool keeps_its_draws(const v1::CertificateRecord& certificate) {
-  const v1::CertificateState state = certificate.state();
-  return state != v1::CERTIFICATE_STATE_VOIDED && state != v1::CERTIFICATE_STATE_EXPIRED &&
-         state != v1::CERTIFICATE_STATE_RETURNED && state != v1::CERTIFICATE_STATE_REPLACED;
+  return !facts::is_in_phase(certificate, {facts::kUnused, facts::kReturned, facts::kReplaced});
 }
 
 StateRecords::StateRecords(ReadValue read_value, FindReexports find)

@@ -19,4 +19,10 @@ bool is_in_phase(std::string_view state, std::initializer_list<Phase> phases) {
   });
 }
 
+bool has_ended_unreceived(const v1::CertificateRecord& certificate) {
+  return is_in_phase(certificate, {kUnused, kReturned, kReplaced}) ||
+         certificate.state() == v1::CERTIFICATE_STATE_FORFEITED ||
+         certificate.state() == v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW;
+}
+
 }  // namespace kimberlite::facts

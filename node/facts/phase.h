@@ -51,4 +51,7 @@ bool is_in_phase(const v1::CertificateRecord& certificate, std::initializer_list
 /// The same for a state by its name in JSON and in the tables, such as "held".
 bool is_in_phase(std::string_view state, std::initializer_list<Phase> phases);
 
+/// Returns true if the certificate has ended without a receipt, and can never cover its goods again.
+bool has_ended_unreceived(const v1::CertificateRecord& certificate);
+
 }  // namespace kimberlite::facts

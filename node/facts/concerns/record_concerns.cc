@@ -9,6 +9,7 @@
 #include "node/facts/importer_report.h"
 #include "node/facts/parameters.h"
 #include "node/facts/phase.h"
+#include "node/facts/verdicts/import_receipt.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/steps.h"
@@ -146,7 +147,7 @@ void find_in_record(const v1::CertificateRecord& certificate, TimeMs now, Findin
   find_in_state(certificate, findings);
   find_in_measurement(certificate, findings);
   find_in_dates(certificate, now, findings);
-  if (certificate.has_dispute() && certificate.dispute().closed_ms() == 0)
+  if (dispute_status(certificate) == "open")
     findings.push_back({make_concern("disputed", kCheck, certificate.importer(), certificate.dispute().at_ms(),
                                      {{"cause", certificate.dispute().cause()}})});
 }

@@ -5,7 +5,6 @@
 #include <boost/json.hpp>
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <limits>
 #include <ranges>
@@ -13,6 +12,7 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "node/facts/phase.h"
 #include "node/guidance/warnings/note_warnings.h"
 #include "node/guidance/warnings/report_warnings.h"
 #include "node/ledger/transaction.h"
@@ -38,11 +38,6 @@ constexpr int kListPagesMax = 20;
 constexpr std::size_t kEarlierKeysMax = 400'000;
 /// An event is compared with at most this many earlier ones that differ from it only in optional fields or dates.
 constexpr std::size_t kSimilarEventsMax = 256;
-
-/// The states in which a certificate can never cover its goods again, so that they may get a new one.
-constexpr auto kEndedStates = std::to_array({v1::CERTIFICATE_STATE_VOIDED, v1::CERTIFICATE_STATE_EXPIRED,
-                                             v1::CERTIFICATE_STATE_REPLACED, v1::CERTIFICATE_STATE_RETURNED,
-                                             v1::CERTIFICATE_STATE_FORFEITED, v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW});
 
 /// Returns a text that is equal for two events or records if they cover the same goods with the same destination.
 template <typename Certificate>
@@ -200,7 +195,7 @@ RepeatFinder::Candidates& RepeatFinder::candidates_for(const SigningParty& signe
 
 bool RepeatFinder::is_repeated(const StateReader& state, Candidate& candidate, const Repeats& repeats) {
   const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(candidate.number);
-  candidate.is_ruled_out = !record || std::ranges::count(kEndedStates, record->state()) > 0;
+  candidate.is_ruled_out = !record || facts::has_ended_unreceived(*record);
   if (!candidate.is_ruled_out && repeats(*record)) return true;
   ++wasted_reads_;
   return false;

@@ -6,6 +6,8 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/phase.h"
+#include "node/facts/verdicts/import_receipt.h"
 #include "node/ledger/state_key.h"
 #include "node/office/activity/activity.h"
 #include "node/office/applications/attachments.h"
@@ -58,12 +60,9 @@ UNION ALL SELECT 1 FROM activity WHERE iif(?1 = 'company', trader = ?2, ?1 = 'pe
 LIMIT 1)";
 
 bool has_ended_before(const v1::CertificateRecord& certificate, std::int64_t cutoff_ms) {
-  constexpr v1::CertificateState kEnds[] = {v1::CERTIFICATE_STATE_VOIDED,    v1::CERTIFICATE_STATE_EXPIRED,
-                                            v1::CERTIFICATE_STATE_CONFIRMED, v1::CERTIFICATE_STATE_CONFIRMED_SHORT,
-                                            v1::CERTIFICATE_STATE_RETURNED,  v1::CERTIFICATE_STATE_REPLACED,
-                                            v1::CERTIFICATE_STATE_FORFEITED, v1::CERTIFICATE_STATE_CLOSED_BY_REVIEW};
-  const bool is_disputed = certificate.has_dispute() && certificate.dispute().closed_ms() == 0;
-  return std::ranges::count(kEnds, certificate.state()) > 0 && !is_disputed && !certificate.has_contest() &&
+  const bool has_ended =
+      facts::is_in_phase(certificate, {facts::kReceived}) || facts::has_ended_unreceived(certificate);
+  return has_ended && facts::dispute_status(certificate) != "open" && !certificate.has_contest() &&
          std::ranges::all_of(certificate.history(), [&](const auto& line) { return line.at_ms() < cutoff_ms; });
 }
 

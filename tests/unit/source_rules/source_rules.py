@@ -27,7 +27,7 @@ MAY_INCLUDE = {
     "node/facts": TEXTS | {"node/ledger"},
     "node/guidance": TEXTS | {"node/facts", "node/ledger"},
     "node/access": TEXTS | {"node/ledger"},
-    "node/custody": PROTOCOL | {"node/ledger"},
+    "node/custody": PROTOCOL | {"node/facts", "node/ledger"},
     "node/tables": TEXTS | {"node/access", "node/custody", "node/facts", "node/ledger"},
     "node/office": TEXTS | {"node/facts", "node/ledger", "node/tables"},
     "node/registers": TEXTS,
