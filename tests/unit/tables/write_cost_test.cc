@@ -422,6 +422,14 @@ class ExtremeHistoryTest : public WriteCostTest {
     if (correction.state() == v1::CORRECTION_STATE_PENDING) sign_as(other, test::sign_correction(correction));
   }
 
+  /// Corrects the origins of a certificate from EC to IN to the first `count` of AA, AB, AC and so on.
+  void state_origins(const std::string& number, int count) {
+    boost::json::array origins;
+    for (int index = 0; index < count; ++index)
+      origins.emplace_back(std::string{static_cast<char>('A' + index / 26), static_cast<char>('A' + index % 26)});
+    correct(number, "EC", "IN", test::amend_certificate(world_, number, {{"origins", origins}}));
+  }
+
   /// Expects linear growth from two calls of `extend`, which lengthens a history and returns some work on all of it.
   template <typename Extend>
   static void expect_linear_growth(const Extend& extend) {
@@ -505,12 +513,23 @@ TEST_F(ExtremeHistoryTest, OriginsAreComparedOnceForRepeatedLines) {
   const std::string source = add_leg("EC", "IN", 1, {kOpeningLot}, kLines).front();
   add_leg("IN", "AE", 1, {source}, kLines);
   write(Batching::kAllBlocks);
-  boost::json::array origins;
-  for (std::int64_t index = 0; index < 60; ++index)
-    origins.emplace_back(std::string{static_cast<char>('A' + index / 26), static_cast<char>('A' + index % 26)});
-  correct(source, "EC", "IN", test::amend_certificate(world_, source, {{"origins", origins}}));
+  state_origins(source, 60);
   EXPECT_LE(steps_to_write(), kFixedSteps + 3 * kLines * kStepsPerLine);
   EXPECT_EQ(read("anomalies?indicator=A41", "first_number").cells, Numbers{source});
+}
+
+TEST_F(ExtremeHistoryTest, RemovingManyOriginsKeepsThoseOfOtherShipments) {
+  const Numbers numbers = add_leg("EC", "IN", 2, {kOpeningLot});
+  state_origins(numbers[0], 60);
+  write(Batching::kAllBlocks);
+  state_origins(numbers[0], 2);
+  write(Batching::kAllBlocks);
+
+  Database database = Database::open(file(), Database::Mode::kRead).value();
+  Statement rows = database.prepare("SELECT origin FROM odd_origins ORDER BY origin").value();
+  std::vector<std::string> origins;
+  while (rows.step().value()) origins.push_back(rows.text(0));
+  EXPECT_THAT(origins, testing::ElementsAre("AA", "AB", "BW"));
 }
 
 TEST_F(ExtremeHistoryTest, RepeatedLinesOfNotesAreVisitedOnce) {
