@@ -438,8 +438,8 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   if (no_rows && column == "number" && !options.offset)
     if (const auto read = check_certificate_visible(context, options); !read) return context.report(read.error());
   if (!result) return refused(result.error());
-  warn_if_stale(context, result->stale_reason);
   if (wants_all_rows && result->more) return stream_csv();
+  warn_if_stale(context, result->stale_reason);
   if (options.is_trace && !options.csv && !context.options.json) {
     const Result<void> printed = print_trace(context, options, *result);
     return printed ? ExitCode::kOk : refused(printed.error());

@@ -14,6 +14,7 @@
 #include "cli/nodes/client.h"
 #include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
+#include "cli/nodes/stale_warning.h"
 #include "node/tables/csv.h"
 #include "node/tables/rows.h"
 #include "proto/base/formats.h"
@@ -163,6 +164,7 @@ Result<void> write_csv(const Context& context, tables::Query query, const std::s
       context.out << piece;
     });
     if (!read && !begun) return std::unexpected(read.error());
+    warn_if_stale(context, http.stale_reason());
     return read;
   };
   TableConnections connections;

@@ -25,7 +25,8 @@ struct DownloadedWorkbook {
 /// Downloads all certificates that the query selects as an .xlsx workbook. Fails like query_tables().
 Result<DownloadedWorkbook> download_workbook(const Context& context, tables::Query query);
 
-/// Streams all rows of the result to standard output as CSV. The rows come from a single state of the ledger.
+/// Streams all rows of the result to standard output as CSV. The rows come from a single state of the ledger. Warns
+/// on standard error if that state may be out of date.
 Result<void> write_csv(const Context& context, tables::Query query, const std::string& file);
 /// Returns the body of a GET request for something that a node computes from its tables. Fails like query_tables().
 Result<std::string> download_from_nodes(const Context& context, const std::string& target);

@@ -51,6 +51,7 @@ TEST(Warnings, IsolatedNodeReportsUnknownRatherThanNotIssued) {
     command.insert(command.end(), query.begin(), query.end());
     return network.run_cli(command).output;
   };
+  EXPECT_THAT(run_query({"query", "certificates", "--csv"}), HasSubstr("this data may be out of date"));
   const std::string shown = run_query({"show", "BW-0000001"});
   EXPECT_THAT(shown, HasSubstr("has received no updates yet. The certificate may be newer than its data."));
   EXPECT_THAT(shown, Not(testing::AnyOf(HasSubstr("never issued"), HasSubstr("has no such record"))));
