@@ -99,8 +99,8 @@ constexpr std::pair<std::string_view, std::string_view> kDutiesWithoutEvent[] = 
     {"revision_to_print", "Print the new revision, and send it to the importer"},
     {"shipment_corrected", "Read what the exporter changed, and check the ledger before you release these goods"},
     {"stock_to_settle",
-     "If the lot lacks these goods, sign a cert note with the exact text \"not in opening stock\". If a write-off in "
-     "the remarks covers them, do not repeat it, but sign the note \"written off as ID\" with its id. Otherwise write "
+     "If the lot lacks these goods, sign a cert note with the exact text \"not in opening stock\". If a write-off "
+     "already covers them, do not repeat it, but sign the note \"written off as ID\" with its id. Otherwise write "
      "them off the lot as never_there, with only this number as the cause"},
     {"write_quota", "Check which keys are writing, or propose a higher daily_kilobytes"},
 };

@@ -104,7 +104,7 @@ function countryNotice(context: FormContext, field: Field, typed: string): strin
 async function suggestionsFor({ledger, event, current}: FormContext, field: Field): Promise<Suggestion[]> {
   if (isCountry(field) || field.form === 'party') return partnerChoices(ledger, event, field);
   if (field.form === 'source_number') return sourceChoices(ledger);
-  if (event === 'cert.note' && field.name === 'text') return stockStatements();
+  if (event === 'cert.note' && field.name === 'text') return stockStatements(ledger);
   if (field.name === 'exporter_trader') return recentTraders(ledger, 'exporter');
   if (field.name !== 'importer_trader') return [];
   // An event without the field `importer` is signed by the importer.

@@ -71,9 +71,13 @@ export async function sourceChoices(ledger: Ledger): Promise<Suggestion[]> {
 }
 
 /// Returns the exact notes that settle whether goods are in the opening stock.
-export function stockStatements(): Suggestion[] {
-  return (['excluded', 'included', 'covered'] as const)
-      .map((name) => [stockPhrases[name], translate(`stock_phrase_${name}`)]);
+export async function stockStatements(ledger: Ledger): Promise<Suggestion[]> {
+  const own = {participant: ledger.key?.party ?? '', kind: 'never_there', order: '-entered', limit: stockMax} as const;
+  const writeOffs = (await optional(ledger.query('write_offs', own), [])).filter(({cancelled}) => !cancelled);
+  const confirmation = (row: Row<'write_offs'>):
+      Suggestion => [stockPhrases.covered + row.id, `${carats(row.weight_centicarats)} · ${row.cause ?? ''}`];
+  const plain = (name: 'excluded'|'included'): Suggestion => [stockPhrases[name], translate(`stock_phrase_${name}`)];
+  return [plain('excluded'), plain('included'), ...writeOffs.map(confirmation)];
 }
 
 let listsMade = 0;

@@ -70,19 +70,31 @@ FROM event_cert_note n CROSS JOIN events USING (log_index, position) WHERE stock
 -- that is not yet written off. A receipt that bears the date of its entry does not show when the goods arrived. An
 -- office denies the overlap by adopting the exporter's record of the receipt, or with a statement.
 --
--- Each write-off counts once. If its cause can mean only one certificate, it counts for that one. Otherwise it is
--- listed in `unclear`, and the receipts that confirm it share its weight in the order of their statements.
+-- Each write-off counts once. If its cause can mean only one certificate, it counts for that one. The receipts that
+-- confirm it share any other weight in the order of their statements. `unclear` quotes the write-offs that may mean the
+-- receipt, and the importer's latest three that name no certificate, or outweigh the one that they name.
 CREATE VIEW receipts_in_declared_stock AS
-WITH mentions AS (
-  SELECT c.key, w.id, w.weight_centicarats AS weight, w.cause,
-         json_array_length(named_numbers) = 1 AND count(*) OVER (PARTITION BY w.key) = 1 AS is_clear
-  FROM write_offs w INDEXED BY write_offs_of_declared_stock CROSS JOIN json_each(named_numbers) n CROSS JOIN certificates c
-  WHERE w.kind = 'never_there' AND w.cancelled IS NOT 1 AND +importer = participant AND +state IN states_in(received)
-    AND (c.key = n.value OR c.key BETWEEN n.value || '-' || participant AND n.value || '-' || participant || '9')
+WITH removals AS (
+  SELECT participant AS owner, id, entered, weight_centicarats AS weight, named_numbers,
+         printf('; %s (%.2f ct): "%s"', id, weight_centicarats / 100.0, cause) AS quote
+  FROM write_offs INDEXED BY write_offs_of_declared_stock WHERE kind = 'never_there' AND cancelled IS NOT 1
+), mentions AS (
+  SELECT c.key, owner, w.id, weight, quote, received_centicarats AS needed,
+         json_array_length(named_numbers) = 1 AND count(*) OVER (PARTITION BY owner, w.id) = 1 AS is_clear
+  FROM removals w CROSS JOIN json_each(named_numbers) n CROSS JOIN certificates c
+  WHERE +importer = owner AND +state IN states_in(received)
+    AND (c.key = n.value OR c.key BETWEEN n.value || '-' || owner AND n.value || '-' || owner || '9')
+), spares AS (
+  SELECT w.*, 'written_off:' || w.id AS confirmation, w.weight - coalesce(needed, 0) AS spare,
+         is_clear OR named_numbers ->> 0 IS NULL AS is_unexplained
+  FROM removals w LEFT JOIN mentions m ON m.owner = w.owner AND m.id = w.id AND is_clear WHERE spare > 0
+), unexplained AS (
+  SELECT owner, group_concat(quote, '') AS quotes
+  FROM (SELECT *, row_number() OVER (PARTITION BY owner ORDER BY entered DESC, id) AS rank FROM spares WHERE is_unexplained)
+  WHERE rank <= 3 GROUP BY owner
 ), receipts AS (
-  SELECT c.key, importer, exporter, place, stock_statement, received_centicarats - total(m.weight) FILTER (WHERE is_clear) AS rest,
-         total(m.weight) FILTER (WHERE NOT is_clear AND stock_statement = 'written_off:' || m.id) AS shared,
-         group_concat(printf('; %s (%.2f ct): "%s"', m.id, m.weight / 100.0, m.cause), '') FILTER (WHERE NOT is_clear) AS unclear
+  SELECT c.key, importer, exporter, place, stock_statement, received_centicarats - total(weight) FILTER (WHERE is_clear) AS rest,
+         group_concat(quote, '') FILTER (WHERE NOT is_clear) AS quotes
   FROM opening_days CROSS JOIN certificates c INDEXED BY certificates_received_by_importer
   LEFT JOIN stock_statements s ON s.key = c.key AND s."by" = importer LEFT JOIN mentions m ON m.key = c.key
   WHERE importer = participant AND ship_date < opened AND participant IN (SELECT holder FROM lots)
@@ -91,10 +103,11 @@ WITH mentions AS (
     AND NOT EXISTS (SELECT 1 FROM certificates_history h WHERE h.key = c.key AND h.event = 'receipt.record')
   GROUP BY c.key HAVING rest > 0 AND stock_statement IS NOT 'excluded'
 )
-SELECT key, importer, exporter, unclear,
+SELECT key, importer, exporter, printf('%s%s', r.quotes, u.quotes) AS unclear,
        (SELECT group_concat(lot, ', ') FROM (SELECT lot FROM shipments_in_declared_stock s WHERE s.key = r.key LIMIT 10)) AS lots,
-       min(rest, sum(rest) OVER (PARTITION BY stock_statement, shared ORDER BY place, key) - shared) AS open_centicarats
-FROM receipts r;
+       min(rest, sum(rest) OVER (PARTITION BY importer, w.id ORDER BY place, key) - coalesce(spare, 0)) AS open_centicarats
+FROM receipts r LEFT JOIN spares w ON w.owner = importer AND confirmation = stock_statement
+LEFT JOIN unexplained u ON u.owner = importer;
 
 -- The duties of participants and experts about certificates. The view `duties` maps each certificate state to a duty,
 -- and to who must act: the exporter, the importer or an expert.

@@ -141,6 +141,16 @@ TEST_F(StockToSettle, ANoteCannotCountAWriteOffASecondTime) {
   EXPECT_EQ(open_carats(), (Lines{"BW-0000001 5", "BW-0000002 10"}));
 }
 
+TEST_F(StockToSettle, AWriteOffWithoutTheFullNumberIsQuotedAndCanBeConfirmed) {
+  for (const char* number : {"BW-0000001", "BW-0000002", "BW-0000003"}) receive(number);
+  write_off("IN-W1", "BW-0000001 and 2", 1'900);
+  write_off("IN-W2", "counted twice", 1'000);
+  EXPECT_EQ(tasks("remarks GLOB '*IN-W1 (19.00 ct)*', remarks GLOB '*IN-W2 (10.00 ct)*'"), Lines(2, "1 1"));
+  note("BW-0000002", "written off as IN-W1");
+  note("BW-0000003", "written off as IN-W2");
+  EXPECT_EQ(open_carats(), Lines{"BW-0000002 1"});
+}
+
 TEST_F(StockToSettle, AWriteOffDoesNotSettleTwoCopiesOfANumber) {
   record_copy("IN", true);
   sign("IN", ledger::confirm_alone("AO-0000001-IN", "IN", kReceived));
@@ -158,6 +168,7 @@ TEST_F(StockToSettle, TasksCostLinearlyInReceiptsNotesAndWriteOffs) {
     receive(number);
     write_off("IN-A-" + number, number, 1);
     write_off("IN-B-" + number, number + " and " + kNumber, 1);
+    write_off("IN-C-" + number, "counted twice", 1);
     note(number, "written off as IN-B-" + number);
   });
 }

@@ -130,10 +130,9 @@ export const stockTexts = {
       'The same write-off was entered as {id}, and then undone. Check that you want to enter it again.',
   duty_stock_to_settle: 'imports that may count twice in your stock',
   advice_stock_to_settle:
-      'If the lot lacks the goods, sign the exact text “not in opening stock” with “Record evidence on the ledger”. If a write-off quoted here covers them, do not repeat it: sign “written off as ID”, with its id in place of ID. Otherwise open “Record polishing or a loss” under Stock. Remove them from the lot as “stock declared in error”, with only this certificate’s number as the remark.',
+      'If the lot lacks the goods, sign the exact text “not in opening stock” with “Record evidence on the ledger”. If a write-off already covers them, do not repeat it: sign “written off as ID”, with its id in place of ID. Otherwise open “Record polishing or a loss” under Stock. Remove them from the lot as “stock declared in error”, with only this certificate’s number as the remark.',
   stock_phrase_excluded: 'Your opening stock does not include these goods',
   stock_phrase_included: 'Your opening stock includes these goods',
-  stock_phrase_covered: 'A write-off covers these goods; add its id',
   duty_stock_to_compare: 'shipments to compare with your opening stock',
   advice_stock_to_compare:
       'These goods were shipped before you joined the ledger. Before you confirm them, check whether your opening' +
