@@ -96,15 +96,27 @@ def differences(recorded: Any, actual: Any, path: str = "") -> Iterator[tuple[st
         yield path, f"is {_shown(actual)} instead of {_shown(recorded)}"
 
 
-def broken_promises(recorded: dict[str, Any], actual: dict[str, Any], corrections: list[dict[str, str]]) -> list[str]:
+def _without(value: Any, paths: set[str], path: str = "") -> Any:
+    """Returns a copy whose lists lack the entries at `paths`."""
+    if isinstance(value, dict):
+        return {key: _without(each, paths, f"{path}/{key}") for key, each in value.items()}
+    if isinstance(value, list):
+        entries = {f"{path}/{index}": each for index, each in enumerate(value)}
+        return [_without(each, paths, place) for place, each in entries.items() if place not in paths]
+    return value
+
+
+def broken_promises(recorded: dict[str, Any], actual: dict[str, Any], corrections: list[dict[str, Any]]) -> list[str]:
     """Compares the answers by request. Returns a message for each difference that no correction explains, and for each
     correction that has no reason or explains no difference."""
     problems = []
     used = []
     for request, answer in recorded.items():
         candidates = [one for one in corrections if one["request"] == request]
-        for path, description in differences(answer, actual[request]):
-            explaining = [one for one in candidates if fnmatch.fnmatchcase(path, one["path"])]
+        removals = [one for one in candidates if one.get("removed")]
+        used += [one for one in removals if _without(answer, {one["path"]}) != answer]
+        for path, description in differences(_without(answer, {one["path"] for one in removals}), actual[request]):
+            explaining = [one for one in candidates if one not in removals and fnmatch.fnmatchcase(path, one["path"])]
             used += explaining
             if not explaining:
                 problems.append(f"{request}\n    {path} {description}")

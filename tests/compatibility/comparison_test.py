@@ -33,7 +33,7 @@ class Promises(unittest.TestCase):
         self.answer: dict[str, Any] = copy.deepcopy(ANSWER)
         self.body = self.answer["body"]
 
-    def problems(self, *corrections: dict[str, str]) -> str:
+    def problems(self, *corrections: dict[str, Any]) -> str:
         return "\n".join(comparison.broken_promises(self.recorded, {REQUEST: self.answer}, list(corrections)))
 
     def test_new_keys_columns_and_wording_pass(self) -> None:
@@ -41,6 +41,15 @@ class Promises(unittest.TestCase):
         self.body["columns"].append("origin")
         self.body["rows"][0]["origin"] = "BW"
         self.assertEqual(self.problems(), "")
+
+    def test_removing_a_wrong_row_still_compares_the_others(self) -> None:
+        removal = {"request": REQUEST, "path": "/body/rows/0", "removed": True, "reason": "It was wrong."}
+        self.assertIn("entries instead of", self.problems(removal))
+        self.assertIn("Delete its exception", self.problems({**removal, "path": "/body/rows/9"}))
+        self.recorded[REQUEST]["body"]["rows"].insert(0, {"wrong": 1})
+        self.assertEqual(self.problems(removal), "")
+        self.body["rows"][0] = {}
+        self.assertIn("is missing", self.problems(removal))
 
     def test_removed_key_fails_even_for_prose(self) -> None:
         del self.body["note"]
