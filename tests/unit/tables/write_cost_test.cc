@@ -422,11 +422,11 @@ class ExtremeHistoryTest : public WriteCostTest {
     if (correction.state() == v1::CORRECTION_STATE_PENDING) sign_as(other, test::sign_correction(correction));
   }
 
-  /// Corrects the origins of a certificate from EC to IN to the first `count` of AA, AB, AC and so on.
+  /// Corrects the origins of a certificate from EC to IN to BW and the first `count` of CA, CB, CC and so on.
   void state_origins(const std::string& number, int count) {
-    boost::json::array origins;
+    boost::json::array origins{"BW"};
     for (int index = 0; index < count; ++index)
-      origins.emplace_back(std::string{static_cast<char>('A' + index / 26), static_cast<char>('A' + index % 26)});
+      origins.emplace_back(std::string{static_cast<char>('C' + index / 26), static_cast<char>('A' + index % 26)});
     correct(number, "EC", "IN", test::amend_certificate(world_, number, {{"origins", origins}}));
   }
 
@@ -513,23 +513,24 @@ TEST_F(ExtremeHistoryTest, OriginsAreComparedOnceForRepeatedLines) {
   const std::string source = add_leg("EC", "IN", 1, {kOpeningLot}, kLines).front();
   add_leg("IN", "AE", 1, {source}, kLines);
   write(Batching::kAllBlocks);
-  state_origins(source, 60);
+  state_origins(source, 59);
   EXPECT_LE(steps_to_write(), kFixedSteps + 3 * kLines * kStepsPerLine);
   EXPECT_EQ(read("anomalies?indicator=A41", "first_number").cells, Numbers{source});
 }
 
 TEST_F(ExtremeHistoryTest, RemovingManyOriginsKeepsThoseOfOtherShipments) {
   const Numbers numbers = add_leg("EC", "IN", 2, {kOpeningLot});
-  state_origins(numbers[0], 60);
+  state_origins(numbers[0], 59);
+  state_origins(numbers[1], 2);
   write(Batching::kAllBlocks);
-  state_origins(numbers[0], 2);
+  state_origins(numbers[0], 1);
   write(Batching::kAllBlocks);
 
   Database database = Database::open(file(), Database::Mode::kRead).value();
   Statement rows = database.prepare("SELECT origin FROM odd_origins ORDER BY origin").value();
   std::vector<std::string> origins;
   while (rows.step().value()) origins.push_back(rows.text(0));
-  EXPECT_THAT(origins, testing::ElementsAre("AA", "AB", "BW"));
+  EXPECT_THAT(origins, testing::ElementsAre("BW", "CA", "CB"));
 }
 
 TEST_F(ExtremeHistoryTest, RepeatedLinesOfNotesAreVisitedOnce) {
