@@ -84,8 +84,8 @@ WITH removals AS (
   FROM removals w CROSS JOIN json_each(named_numbers) n CROSS JOIN certificates c
   WHERE +importer = owner AND +state IN states_in(received)
     AND (c.key = n.value OR c.key BETWEEN n.value || '-' || owner AND n.value || '-' || owner || '9')
-), spares AS (
-  SELECT w.*, 'written_off:' || w.id AS confirmation, w.weight - coalesce(needed, 0) AS spare,
+), spares AS (  -- Without the cast, SQLite cannot index `confirmation`.
+  SELECT w.*, CAST('written_off:' || w.id AS TEXT) AS confirmation, w.weight - coalesce(needed, 0) AS spare,
          is_clear OR named_numbers ->> 0 IS NULL AS is_unexplained
   FROM removals w LEFT JOIN mentions m ON m.owner = w.owner AND m.id = w.id AND is_clear WHERE spare > 0
 ), unexplained AS (

@@ -135,8 +135,8 @@ test('a write-off of several certificates is quoted, and the advised note confir
   await browser.see(`AO-W1 (40.00 ct): "${cause}"; "part of OPEN-AO"`);
   const [, phrase] = /“([^”]*) ID”/.exec(await browser.text());
   await browser.visit(`http://${network.nodes.IN}/events/cert.note/${underWay}`);
-  await browser.find('[name=text]');
-  await browser.run(`document.querySelector('[name=text]').dispatchEvent(new Event('focus'))`);
+  await browser.find('main [name=text]');
+  await browser.run(`document.querySelector('main [name=text]').dispatchEvent(new Event('focus'))`);
   await browser.waitFor('the phrase', `return !!document.querySelector('datalist [value="${phrase} AO-W1"]')`);
   office.send('AO', {action: 'cert.note', number: underWay, text: `${phrase} AO-W1`});
   assert.deepEqual(await rows('today?duty_id=stock_to_settle'), []);
