@@ -100,8 +100,8 @@ file(GLOB console_schemas CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/proto/kimberlit
      api/openapi/schemas/*.json)
 add_custom_command(
   OUTPUT ${console_modules} "${console_folder}/generated/api.ts" "${console_folder}/generated/tables.ts"
-  COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/console/generate" "${console_folder}/generated"
-  DEPENDS console/generate ${console_schemas} ../proto/genesis/parameter_defaults.h ../proto/rules_features.h
+  COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/console/generate_types" "${console_folder}/generated"
+  DEPENDS console/generate_types ${console_schemas} ../proto/genesis/parameter_defaults.h ../proto/rules_features.h
           api/http/company_names.cc api/openapi/openapi.cc api/openapi/table_schemas.cc facts/phase.h
           tables/audiences.h tables/custody/holdings_table.cc tables/origins/origin_filters.cc tables/query.h
           facts/stock_statements.cc

@@ -17,7 +17,7 @@ step_scripts() {
   python_sources | xargs pyflakes3
   python_sources | grep -v ^tests/ |
     MYPYPATH=tests/lint xargs mypy --scripts-are-modules --ignore-missing-imports --cache-dir build/mypy
-  node/console/generate
+  node/console/generate_types
   tsc -p node/console
   python3 tests/lint/long_functions_test.py
   { python_sources && git ls-files -- '*.ts'; } | xargs python3 tests/lint/long_functions.py

@@ -9,7 +9,7 @@
 namespace kimberlite::facts {
 namespace {
 
-// node/console/generate passes these on to the web console.
+// node/console/generate_types passes these on to the web console.
 constexpr std::string_view kIncludedPhrase = "in opening stock";
 constexpr std::string_view kExcludedPhrase = "not in opening stock";
 constexpr std::string_view kCoveredPhrase = "written off as ";
