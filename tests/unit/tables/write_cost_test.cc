@@ -524,6 +524,7 @@ TEST_F(ExtremeHistoryTest, RemovingManyOriginsKeepsThoseOfOtherShipments) {
   state_origins(numbers[1], 2);
   write(Batching::kAllBlocks);
   state_origins(numbers[0], 1);
+  test::accept(world_, test::root("EC"), test::sign_correction(test::latest_correction(world_, numbers[0])));
   write(Batching::kAllBlocks);
 
   Database database = Database::open(file(), Database::Mode::kRead).value();
