@@ -5,8 +5,6 @@ import type * as api from 'generated/api';
 import {Ledger} from './ledger';
 import {Invitation, Invitee, NewInvitation} from './office';
 
-export type PersonKind = Person['kind'];
-
 /// A "declined" key was revoked before its approval.
 export type KeyStatus = PersonKey['status'];
 
