@@ -120,7 +120,7 @@ add_layers(
     {"cli/commands": {"node/custody", "node/ledger", "node/guidance", "node/tables", "node/registers"}},
     {"cli": {"node/registers"}},
 )
-# Guidance is expressed in facts, so whoever may use it may use them too.
+# The headers of node/guidance use types from node/facts, so a module that may include the first may include both.
 MAY_INCLUDE.update({module: used | {"node/facts"} for module, used in MAY_INCLUDE.items() if "node/guidance" in used})
 # These folders hold a main program. Each of their subfolders must be declared as a module above.
 PROGRAM_FOLDERS = {"node", "cli"}
