@@ -203,4 +203,12 @@ StoreStatistics DatabaseStore::statistics() const {
   return statistics;
 }
 
+std::optional<StateChanges> Snapshot::with_prefix(std::string_view prefix) const {
+  std::vector<StateItem> items = list(prefix, "", kListedRecordsMax + 1);
+  if (items.size() > kListedRecordsMax) return std::nullopt;
+  StateChanges records;
+  for (auto& [key, value] : items) records.emplace_hint(records.end(), std::move(key), std::move(value));
+  return records;
+}
+
 }  // namespace kimberlite::storage

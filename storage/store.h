@@ -19,6 +19,7 @@
 #include "proto/crypto/ed25519.h"
 #include "proto/log/block.h"
 #include "proto/log/merkle_log.h"
+#include "proto/state/state_reader.h"
 #include "storage/state_overlay.h"
 
 namespace kimberlite::storage {
@@ -70,8 +71,10 @@ struct StateItem {
 
 /// A consistent view of the store at one final block. Thread-safe and cheap to obtain. While a snapshot exists, the
 /// store's directory stays open and locked, and overwritten data cannot be removed from disk.
-class Snapshot : public StateSource {
+class Snapshot : public StateSource, public StateLister {
  public:
+  [[nodiscard]] const StateLister* lister() const override { return this; }
+  [[nodiscard]] std::optional<StateChanges> with_prefix(std::string_view prefix) const override;
   [[nodiscard]] virtual const Tip& tip() const = 0;
   /// Returns up to `limit` items whose key starts with `prefix`, in key order. For paging, only keys greater than the
   /// key `after` are returned; pass an empty string for the first page.

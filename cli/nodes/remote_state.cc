@@ -11,7 +11,7 @@ namespace {
 /// Returns true for the kinds of record whose keys end with a certificate's number.
 bool is_numbered_key(std::string_view key) {
   return key.starts_with("certificate/") || key.starts_with("incident/") || key.starts_with("recordings/") ||
-         key.starts_with("export-note/");
+         key.starts_with("export-note/") || key.starts_with("notes/");
 }
 
 }  // namespace
@@ -31,6 +31,19 @@ std::optional<std::string> RemoteState::Records::get(std::string_view key) const
     if (const auto record = parse_state_value(name, **value); !record) throw FetchFailed{record.error()};
   if (cache_.size() >= kCachedRecordsMax) cache_.clear();
   return cache_.emplace(name, *std::move(value)).first->second;
+}
+
+std::optional<StateChanges> RemoteState::Records::with_prefix(std::string_view prefix) const {
+  // The listed kinds are rare, so one list of the whole kind serves every row of an import.
+  const auto [kind, is_new] = lists_.try_emplace(std::string(prefix.substr(0, prefix.find('/') + 1)));
+  std::optional<StateChanges>& listed = kind->second;
+  if (is_new) listed = list_(kind->first);
+  if (!listed) return std::nullopt;
+  StateChanges found;
+  for (const StateChanges* records : {&changes_, &std::as_const(*listed)})
+    for (auto next = records->lower_bound(prefix); next != records->end() && next->first.starts_with(prefix); ++next)
+      found.insert(*next);
+  return found;
 }
 
 void RemoteState::Records::prefetch_series(const std::string& key) const {

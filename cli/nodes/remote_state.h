@@ -32,7 +32,7 @@ class RemoteState {
   /// Fetches all records whose keys start with `prefix`. Returns nullopt on failure.
   using List = std::function<std::optional<StateChanges>(const std::string& prefix)>;
 
-  /// If `list` is empty, every record is fetched individually.
+  /// If `list` is empty, every record is fetched individually, and the state has no lister().
   explicit RemoteState(Fetch fetch, List list = {}) : records_(std::move(fetch), std::move(list)) {}
 
   /// Calls the callback `read(const StateReader&)` and returns its result. If a fetch fails, aborts the callback and
@@ -60,10 +60,12 @@ class RemoteState {
   /// The exception for a record that the nodes refuse to show. An assessment of concerns catches it, and goes on.
   struct FetchDenied : FetchFailed, facts::RecordUnavailable {};
 
-  class Records : public StateReader {
+  class Records : public StateReader, public StateLister {
    public:
     Records(Fetch fetch, List list) : fetch_(std::move(fetch)), list_(std::move(list)) {}
     [[nodiscard]] std::optional<std::string> get(std::string_view key) const override;
+    [[nodiscard]] const StateLister* lister() const override { return list_ ? this : nullptr; }
+    [[nodiscard]] std::optional<StateChanges> with_prefix(std::string_view prefix) const override;
 
    private:
     friend class RemoteState;
@@ -73,6 +75,7 @@ class RemoteState {
     List list_;
     StateChanges changes_;
     mutable std::map<std::string, std::optional<std::string>, std::less<>> cache_;
+    mutable std::map<std::string, std::optional<StateChanges>, std::less<>> lists_;  ///< by kind of record
     mutable std::map<std::string, std::size_t> single_fetches_;  ///< number of individual fetches, by series
   };
 

@@ -15,11 +15,14 @@ namespace kimberlite::facts {
 class StateView final : public StateReader {
  public:
   using Get = std::function<std::optional<std::string>(std::string_view)>;
-  explicit StateView(Get read) : read_(std::move(read)) {}
+  /// Lists come unchanged from `lister`, which may be null.
+  explicit StateView(Get read, const StateLister* lister = nullptr) : read_(std::move(read)), lister_(lister) {}
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override { return read_(key); }
+  [[nodiscard]] const StateLister* lister() const override { return lister_; }
 
  private:
   const Get read_;
+  const StateLister* const lister_;
 };
 
 /// Returns `state` with the changes of a dry run. REQUIRES: both arguments outlive the result.

@@ -59,6 +59,7 @@ class RevealedState final : public StateReader {
         correction_filter_(std::move(correction_filter)) {}
 
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override;
+  [[nodiscard]] const StateLister* lister() const override { return state_.lister(); }
 
  private:
   const StateReader& state_;

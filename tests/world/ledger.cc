@@ -54,6 +54,13 @@ std::optional<std::string> MemoryState::get(std::string_view key) const {
   return found->second;
 }
 
+std::optional<StateChanges> MemoryState::with_prefix(std::string_view prefix) const {
+  StateChanges found;
+  for (auto next = records_.lower_bound(prefix); next != records_.end() && next->first.starts_with(prefix); ++next)
+    found.insert(*next);
+  return found;
+}
+
 void MemoryState::apply(const StateChanges& changes) {
   for (const auto& [key, value] : changes) records_.insert_or_assign(key, value);
 }

@@ -26,9 +26,11 @@
 namespace kimberlite::test {
 
 /// The state map, held in memory.
-class MemoryState : public StateReader {
+class MemoryState : public StateReader, public StateLister {
  public:
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const override;
+  [[nodiscard]] const StateLister* lister() const override { return this; }
+  [[nodiscard]] std::optional<StateChanges> with_prefix(std::string_view prefix) const override;
   void apply(const StateChanges& changes);
   [[nodiscard]] const StateChanges& records() const { return records_; }
 
