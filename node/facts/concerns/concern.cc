@@ -36,6 +36,7 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
     {"banned", "Import banned",
      "{importer} bans imports of these goods (ban on {origin}, legal basis: {instrument}). The import cannot be "
      "confirmed, so check the goods and the destination."},
+    {"restricted", "Ask the importing authority", "A ban or measure applies to the goods.", true},
     {"stock_embargoed", "Under embargo",
      "The measure {measure} bans trade in diamonds from {target}, so these goods cannot be re-exported."},
     {"duplicate_answered", "Duplicate reported and answered",
@@ -50,6 +51,13 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
      "these are the right goods."},
     {"number_reported", "Number reported as false",
      "{reporter} reported a false printed certificate with this number. Make sure that this is not the same document."},
+    {"note_attached", "Note attached", "{participant} attached a note to {record}: {message}"},
+    {"footprint_differs", "Stones do not fit their origin",
+     "The expert {expert} found that the stones do not match the footprint {footprint} of their declared origin, "
+     "{origin}."},
+    {"footprint_matches", "Stones fit another origin",
+     "The expert {expert} found that the stones match the footprint {footprint} of {origin}, which the certificate "
+     "does not list as an origin."},
     {"held", "Goods on hold", "The goods are on hold.", true},
     {"office_seals", "Office found broken seals", "The importing office found the seals broken."},
     {"office_parcels", "Counted parcels differ",
@@ -60,6 +68,13 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
     {"hidden_origin", "Mixed goods of a restricted origin",
      "The certificate does not list the origin {origin}, but its sources do. A ban or embargo covers that origin "
      "({restriction}). The ledger will not stop these goods by itself, so the officer must stop them."},
+    {"origin_unstated", "No origin, from a restricted country",
+     "The certificate {record} from {origin} does not state where all its goods were mined, and a ban or embargo "
+     "covers diamonds from {origin} ({restriction}). The ledger will not stop these goods by itself."},
+    {"received_despite_ban", "Received despite a ban",
+     "As corrected, these goods fall under an import ban of {importer} (ban on {origin}, legal basis: {instrument})."},
+    {"measure_proposed", "Measure proposed",
+     "The motion {motion} proposes to stop trade in diamonds from {target}. The measure is not yet in force."},
     {"origin_missing", "Origin of a source is missing",
      "The source {record} was corrected and now has the origin {origin}, which this certificate does not list. "
      "{exporter} must add it (kimberlite correct certificate)."},
@@ -123,6 +138,8 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
     {"seals_corrected", "Seals first not confirmed",
      "The importing trader did not confirm intact seals at first, and has corrected that report."},
     {"entered_late", "Entered late", "The certificate was entered on the ledger late."},
+    {"search_limit", "Not all mines were examined",
+     "The goods come from too many earlier shipments to examine all their mines. The chain of custody shows the rest."},
 });
 
 /// The sentences that follow a concern's text if it has the named value.
@@ -132,6 +149,7 @@ constexpr auto kOptionalSentences = std::to_array<std::pair<std::string_view, st
      "reason."},
     {"expired_date", " It had already expired on {expired_date}."},
     {"recorded_by", " {recorded_by} recorded this on behalf of {office}."},
+    {"second_expert", " {second_expert} confirmed this."},
     {"resolution", " Resolution: {resolution}"},
     {"cause", " Reason: {cause}"},
 });
@@ -141,20 +159,30 @@ struct FactsName {
   std::string_view words;
 };
 /// In the order of Facts.
-constexpr auto kFactsNames = std::to_array<FactsName>({{"incidents", "incident reports"},
-                                                       {"restrictions", "measures, bans and closed areas"},
-                                                       {"trader_reports", "the importing trader's report"},
-                                                       {"sources", "the sources of the goods"},
-                                                       {"messages", "traders' messages to your office"},
-                                                       {"corrections", "corrections"}});
+constexpr auto kFactsNames = std::to_array<FactsName>(
+    {{"incidents", "incident reports"},
+     {"restrictions", "measures, bans and closed areas"},
+     {"trader_reports", "the importing trader's report"},
+     {"sources", "the sources of the goods"},
+     {"messages", "traders' messages to your office"},
+     {"corrections", "corrections"},
+     {"notes", "attached notes"},
+     {"comparisons", "experts' comparisons"},
+     {"indirect_restrictions", "proposed measures, and restrictions on unstated or corrected origins"},
+     {"mine_records", "the licences and areas further back in the chain of custody"},
+     {"earlier_shipments", "reports about the shipments before the direct sources"}});
 
-std::vector<std::string> unchecked_names(const Concerns& concerns, std::string_view FactsName::* form) {
-  std::set<Facts> all = concerns.missing;
-  all.insert(concerns.hidden.begin(), concerns.hidden.end());
+std::vector<std::string> names_of_facts(const std::set<Facts>& all, std::string_view FactsName::* form) {
   std::vector<std::string> names;
   names.reserve(all.size());
   for (const Facts facts : all) names.emplace_back(kFactsNames.at(std::to_underlying(facts)).*form);
   return names;
+}
+
+std::vector<std::string> unchecked_names(const Concerns& concerns, std::string_view FactsName::* form) {
+  std::set<Facts> all = concerns.missing;
+  all.insert(concerns.hidden.begin(), concerns.hidden.end());
+  return names_of_facts(all, form);
 }
 
 std::string own_text(const Concern& concern) {
@@ -213,6 +241,15 @@ std::string describe_unchecked(const Concerns& concerns) {
       {concerns.missing.empty() ? "Not shown to this reader: " : "Not checked: ", absl::StrJoin(names, "; "), "."});
 }
 
+std::string describe_unexamined(const Concerns& concerns) {
+  if (concerns.unexamined.empty()) return "";
+  return concat({"Not examined: ", absl::StrJoin(names_of_facts(concerns.unexamined, &FactsName::words), "; "), "."});
+}
+
+std::vector<std::string> unexamined_names(const Concerns& concerns) {
+  return names_of_facts(concerns.unexamined, &FactsName::code);
+}
+
 std::vector<std::string> concern_lines(const Concerns& concerns) {
   std::vector<std::string> lines;
   lines.reserve(concerns.list.size() + 1);
@@ -241,6 +278,7 @@ void add_to_json(const Concerns& concerns, json::object& object) {
   object["concerns"] = std::move(list);
   const std::vector<std::string> names = unchecked_names(concerns, &FactsName::code);
   object["unchecked"] = json::array(names.begin(), names.end());
+  object["not_examined"] = json::value_from(unexamined_names(concerns));
 }
 
 }  // namespace kimberlite::facts

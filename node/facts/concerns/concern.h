@@ -60,9 +60,14 @@ enum class Facts : std::uint8_t {
   kSources,
   kMessages,
   kCorrections,
+  kNotes,
+  kComparisons,
+  kIndirectRestrictions,
+  kMineRecords,
+  kEarlierShipments,
 };
 
-/// Returns the group with this name in the JSON list "unchecked", or nullopt if there is none.
+/// Returns the group with this name in the JSON lists "unchecked" and "not_examined", or nullopt if there is none.
 std::optional<Facts> facts_named(std::string_view name);
 
 /// The result of an assessment.
@@ -70,6 +75,10 @@ struct Concerns {
   std::vector<Concern> list;  ///< Stops first, then checks, then notes.
   std::set<Facts> missing;    ///< The facts that were not checked, because their records were not at hand.
   std::set<Facts> hidden;     ///< The facts that this reader may not read, whether or not they raise a concern.
+  /// The facts that are beyond this kind of assessment, such as comparisons for a file. They change no headline.
+  std::set<Facts> unexamined = {};
+  /// True if the reader may not learn whether the authorities have attached notes or comparisons.
+  bool hides_findings = false;
 
   /// Returns the level of the worst concern, or nullopt if there is none.
   [[nodiscard]] std::optional<ConcernLevel> level() const;
@@ -82,13 +91,17 @@ struct Concerns {
 std::string describe(const Concern& concern);
 /// Returns a sentence such as "Not checked: incident reports; the sources.", or "" if everything was checked.
 std::string describe_unchecked(const Concerns& concerns);
+/// Returns a sentence such as "Not examined: experts' comparisons.", or "". Show it beside a verdict, but not in lists.
+std::string describe_unexamined(const Concerns& concerns);
+/// Returns the names of the unexamined facts in JSON.
+std::vector<std::string> unexamined_names(const Concerns& concerns);
 /// Returns one line for each concern, such as "STOP: ...", and then the line of describe_unchecked(), if any.
 std::vector<std::string> concern_lines(const Concerns& concerns);
 
 /// Returns {"code", "level", "title", "text", "values"}, with "party", "at", "source" and "withheld" if they are set.
 boost::json::object to_json(const Concern& concern);
-/// Sets the keys "concerns" and "unchecked" of `object`. The latter lists the missing and hidden facts by name:
-/// "incidents", "restrictions", "trader_reports", "sources", "messages" and "corrections".
+/// Sets the keys "concerns", "unchecked" and "not_examined" of `object`. "unchecked" names the missing and hidden
+/// facts.
 void add_to_json(const Concerns& concerns, boost::json::object& object);
 
 }  // namespace kimberlite::facts
