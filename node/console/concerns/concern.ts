@@ -18,9 +18,10 @@ export interface Concern {
 }
 
 export interface Assessment {
-  concerns: Concern[];  ///< worst first
-  unchecked: string[];  ///< the groups of facts that the node did not check, or that the reader may not read
-  failed?: boolean;     ///< true if the node gave no assessment, so nothing is known
+  concerns: Concern[];      ///< worst first
+  unchecked: string[];      ///< the groups of facts that the node did not check, or that the reader may not read
+  not_examined?: string[];  ///< the groups of facts that are beyond this kind of assessment; they change no verdict
+  failed?: boolean;         ///< true if the node gave no assessment, so nothing is known
 }
 
 /// The names of participants and companies, by code. A Map will do.
@@ -40,8 +41,8 @@ export const notChecked: Assessment = {
 };
 
 /// Returns the assessment in a response of the node, or `notChecked` if it has none, as for a malformed event.
-export function assessmentIn({concerns, unchecked = []}: Partial<Assessment>): Assessment {
-  return concerns ? {concerns, unchecked} : notChecked;
+export function assessmentIn({concerns, unchecked = [], not_examined = []}: Partial<Assessment>): Assessment {
+  return concerns ? {concerns, unchecked, not_examined} : notChecked;
 }
 
 export const hasStop = ({concerns}: Assessment) => concerns.some(({level}) => level === 'stop');
@@ -54,14 +55,24 @@ export function needsAttention({concerns, failed}: Assessment): boolean {
 /// Returns true if the node checked everything and found no stop and no check. Only then may a page say "Ready".
 export const isClear = (assessment: Assessment) => !needsAttention(assessment) && assessment.unchecked.length === 0;
 
+/// Returns the names of groups of facts as a list in the user's language.
+export const factsText = (names: string[]) => names.map((name) => optionalText(`unchecked_${name}`) ?? name).join('; ');
+
+/// Returns a sentence such as "Not examined: attached notes.", or "". Show it quietly beside a verdict, never in lists.
+export function unexaminedText(names: string[] = []): string {
+  return names.length > 0 ? translate('concerns_unexamined', {facts: factsText(names)}) : '';
+}
+
 export function concernTitle({code, title, source}: Concern): string {
   const own = optionalText(`concern_title_${code}`) ?? title;
   return source ? translate('concern_from_source', {title: own, source}) : own;
 }
 
 /// The values that users typed, which must appear unchanged.
-const typedValues =
-    ['cause', 'found', 'message', 'instrument', 'zone', 'area', 'licence', 'measure', 'record', 'resolution'];
+const typedValues = [
+  'cause', 'found', 'message', 'instrument', 'zone', 'area', 'licence', 'measure', 'record', 'resolution', 'footprint',
+  'motion'
+];
 
 function formatted(name: string, value: string|number, names: Names): string {
   if (typeof value === 'number') return count(value);
@@ -77,6 +88,7 @@ export function concernText({code, text, values, withheld}: Concern, names: Name
   const shown = Object.fromEntries(Object.entries(values).map(([name, one]) => [name, formatted(name, one, names)]));
   // In the console's texts {importer} is always a country, so the importing trader's figure is called {reported}.
   const own = optionalText(`concern_text_${code}`, {...shown, reported: shown['importer'] ?? ''});
-  const extras = (['exceptions', 'expired_date', 'resolution', 'cause'] as const).filter((name) => shown[name]);
+  const extras =
+      (['exceptions', 'expired_date', 'second_expert', 'resolution', 'cause'] as const).filter((name) => shown[name]);
   return own ? extras.reduce((start, name) => translate(`concern_with_${name}`, {...shown, text: start}), own) : text;
 }

@@ -4,7 +4,7 @@ import {icon, IconName} from '../ui/icons';
 import {tag, Tone} from '../ui/status';
 import {moment, optionalText, translate, translateCount} from '../words/words';
 
-import {Assessment, Concern, concernText, concernTitle, Level, Names} from './concern';
+import {Assessment, Concern, concernText, concernTitle, factsText, Level, Names} from './concern';
 
 const looks: Record<Level, [Tone, IconName]> = {
   stop: ['blocked', 'stop'],
@@ -43,8 +43,7 @@ export function concernList(concerns: Concern[], names: Names, {detail, action}:
 /// Renders a line that names the facts that were not checked, or returns null if all were.
 export function uncheckedLine({unchecked}: Assessment): HTMLElement|null {
   if (unchecked.length === 0) return null;
-  const facts = unchecked.map((name) => optionalText(`unchecked_${name}`) ?? name).join('; ');
-  return h('small', {class: 'unchecked'}, translate('concerns_unchecked', {facts}));
+  return h('small', {class: 'unchecked'}, translate('concerns_unchecked', {facts: factsText(unchecked)}));
 }
 
 /// Renders an assessment as a card. Returns null if everything was checked and nothing was found. `heading` replaces
