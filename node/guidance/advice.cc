@@ -52,6 +52,7 @@ v1::CertificateRecord draft_of(const AdviceContext& context, const v1::Certifica
   draft.set_origin(issue.origin());
   *draft.mutable_hs_lines() = issue.hs_lines();
   *draft.mutable_sources() = issue.sources();
+  draft.set_allocated(issue.allocated());
   // Before rules version 4, mixed goods list no origins.
   if (issue.origin().empty() && facts::is_in_force(context.state, RulesFeature::kOriginSets)) {
     // A re-export can declare further origins.

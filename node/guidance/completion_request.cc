@@ -524,7 +524,8 @@ class RequestCompleter {
   RecordedLines recorded_;
   CorrectedLines corrected_;
   WriteOffLines write_offs_{context_.list_records, context_.tables, context_.status.height};
-  const facts::StateView pending_{[this](std::string_view key) { return pending_record(key); }};
+  const facts::StateView pending_{[this](std::string_view key) { return pending_record(key); },
+                                  context_.state.lister()};
   const facts::StateView visible_{[this](std::string_view key) { return redacted(key, pending_record(key)); }};
   const facts::StateView revealed_{[this](std::string_view key) { return shown(pending_, key); }};
   v1::KeyRecord signer_;

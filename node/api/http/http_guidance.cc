@@ -259,6 +259,7 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
   row.add("copy", assessment.of_revision ? name_of(*assessment.of_revision) : "");
   if (std::string later = facts::supplement_date(certificate); !later.empty())
     row.add("supplement_date", std::move(later));
+  row.add("not_examined", absl::StrJoin(facts::unexamined_names(assessment.concerns), " "));
   return CheckResult{std::move(row).take(), assessment.concerns, changes_for(reader, *snapshot, revisions, check)};
 }
 

@@ -10,15 +10,19 @@
 #include <utility>
 #include <vector>
 
+#include "kimberlite/v1/certificates.pb.h"
+#include "node/facts/concerns/attached_concerns.h"
 #include "node/facts/concerns/correction_concerns.h"
 #include "node/facts/concerns/incident_concerns.h"
+#include "node/facts/concerns/indirect_restrictions.h"
 #include "node/facts/concerns/mine_concerns.h"
+#include "node/facts/concerns/mine_search.h"
 #include "node/facts/concerns/record_concerns.h"
 #include "node/facts/concerns/restriction_concerns.h"
+#include "node/facts/phase.h"
 #include "node/facts/rules_view.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
-#include "node/ledger/controls/notes.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -30,8 +34,6 @@ namespace {
 
 /// The most sources whose origins one assessor remembers. It forgets all of them at this limit.
 constexpr std::size_t kRememberedSourcesMax = 20'000;
-/// The work that one assessor spends on following notes. Beyond it, they are reported as not checked.
-constexpr std::uint64_t kNoteWorkBytesMax = 16 * ledger::kEnvelopeWorkBytesMax;
 /// An omitted date is taken from UTC, which can differ this much from a stated local date.
 constexpr std::int64_t kTimeZoneDays = 1;
 
@@ -64,6 +66,10 @@ bool may_admit_barred_shipment(const v1::CertificateRecord& certificate) {
          (!certificate.last_correction().empty() || certificate.replaces_corrected());
 }
 
+bool awaits_release(const v1::CertificateRecord& certificate) {
+  return is_in_phase(certificate, {kUnshipped, kUnderWay});
+}
+
 Concern without_details(const Concern& concern) {
   return {.kind = concern.kind, .level = concern.level, .is_withheld = true};
 }
@@ -84,16 +90,21 @@ class Assessor::Search {
       : state_(state), now_(now), audience_(std::move(audience)) {}
 
   Concerns of_certificate(const v1::CertificateRecord& certificate, bool inherits = true) {
-    Concerns result = own_concerns(certificate);
-    if (!may_read(key_of(certificate))) {
-      // The same for every certificate, because a shorter list would tell the reader something about this one.
-      result.hidden = {Facts::kIncidents, Facts::kRestrictions, Facts::kTraderReports, Facts::kSources};
-      result.missing.erase(Facts::kCorrections);
-    } else if (ledger::is_in_use(certificate) && certificate.state() != v1::CERTIFICATE_STATE_REPLACED) {
+    Concerns result;
+    Findings findings = own_findings(certificate, result);
+    if (!may_read(key_of(certificate))) return for_visitor(certificate, findings, std::move(result));
+    find_notes(certificate, findings, result);
+    search_comparisons(certificate, findings, result);
+    search_motions(certificate, findings, result);
+    admit(findings, true, result);
+    if (ledger::is_in_use(certificate) && certificate.state() != v1::CERTIFICATE_STATE_REPLACED) {
       if (inherits) add_sources(certificate, false, result);
       check_unlisted_origins(certificate, result);
       attempt(Facts::kSources, result, [&] { add_later_source(certificate, result); });
     }
+    if (lister_ == nullptr) result.unexamined.insert({Facts::kComparisons, Facts::kIndirectRestrictions});
+    if (lister_ == nullptr && inherits) result.unexamined.insert(Facts::kMineRecords);
+    if (result.hides_findings) result.unexamined.insert({Facts::kNotes, Facts::kComparisons});
     return sorted(std::move(result));
   }
 
@@ -101,6 +112,7 @@ class Assessor::Search {
     Concerns result = of_number(draft.number());
     Findings findings;
     attempt(Facts::kRestrictions, result, [&] { find_ban(rules(), draft, findings); });
+    search_motions(draft, findings, result);
     admit(findings, true, result);
     add_sources(draft, true, result);
     check_unlisted_origins(draft, result);
@@ -114,7 +126,7 @@ class Assessor::Search {
     if constexpr (!std::is_same_v<Record, v1::LotRecord>)
       attempt(Facts::kCorrections, result, [&] { find_mine_correction(state_, record.last_correction(), findings); });
     if constexpr (std::is_same_v<Record, v1::TradeNoteRecord>)
-      attempt(Facts::kCorrections, result, [&] { find_uncovered_note(record, findings); });
+      attempt(Facts::kCorrections, result, [&] { find_uncovered_note(ledger::Transaction(state_), record, findings); });
     else
       attempt(Facts::kRestrictions, result, [&] { find_restrictions(rules(), record, findings); });
     const bool is_readable = may_read(ledger::key_of<Record>(id));
@@ -140,6 +152,7 @@ class Assessor::Search {
  private:
   struct SourceOrigins {
     ledger::OriginSet origins;
+    std::string presumed_origin;
     std::vector<std::string> sources;
     std::int32_t receipt_day = 0;  ///< 0 for a lot, and for a receipt that states no date.
   };
@@ -185,9 +198,8 @@ class Assessor::Search {
     return result;
   }
 
-  /// Returns the concerns that do not come from the certificate's sources, unsorted.
-  Concerns own_concerns(const v1::CertificateRecord& certificate) {
-    Concerns result;
+  /// Returns what the ledger's records say about the certificate itself. Notes in `result` what it could not check.
+  Findings own_findings(const v1::CertificateRecord& certificate, Concerns& result) {
     Findings findings;
     find_in_record(certificate, now_, findings);
     find_ban_exceptions(certificate, findings);
@@ -202,38 +214,68 @@ class Assessor::Search {
       attempt(Facts::kIncidents, result, [&] { find_number_reports(state_, printed_number, findings); });
     const bool is_restricted = is_subject_to_restrictions(certificate);
     const auto find_measures = [&] {
-      if (is_restricted) return find_restrictions(rules(), certificate, findings);
-      find_shipment_under_measure(rules(), certificate, findings);
+      if (!is_restricted) return find_shipment_under_measure(rules(), certificate, findings);
+      find_restrictions(rules(), certificate, findings);
+      if (lister_ != nullptr) find_unapplied_restrictions(rules(), certificate, findings);
     };
     if ((is_restricted || may_admit_barred_shipment(certificate)) &&
         attempt(Facts::kRestrictions, result, find_measures))
-      attempt(Facts::kSources, result, [&] { find_in_notes(certificate, findings); });
+      attempt(Facts::kSources, result, [&] { mines_.find_in_own_mines(rules(), certificate, findings); });
     attempt(Facts::kTraderReports, result, [&] { find_in_acknowledgement(state_, certificate, findings); });
     find_messages(certificate, findings, result);
-    admit(findings, may_read(key_of(certificate)), result);
-    return result;
+    return findings;
   }
 
-  void find_in_notes(const v1::CertificateRecord& certificate, Findings& findings) {
-    const ledger::Transaction records(state_);
-    const ledger::NoteDraws draws = noted_draws(records, certificate);
-    if (draws.empty()) return find_shipment_in_closure(rules(), certificate, {}, findings);
-    if (note_work_bytes_ > kNoteWorkBytesMax) throw RecordUnavailable{};
-    const auto mines = ledger::mines_behind(records, draws);
-    note_work_bytes_ += records.work_bytes();
-    if (!mines) throw RecordUnavailable{};
-    find_contradictions(rules(), certificate, *mines, findings);
-    find_shipment_in_closure(rules(), certificate, *mines, findings);
-    if (is_subject_to_restrictions(certificate)) find_closed_mines(rules(), certificate, *mines, findings);
+  /// Returns what a reader learns who may not read the certificate. Bans and measures are public, so it learns that one
+  /// applies. Private reports leave no trace, because that would warn the suspect.
+  Concerns for_visitor(const v1::CertificateRecord& certificate, const Findings& findings, Concerns result) {
+    const auto is_restricted = [&] {
+      Concerns unlisted;
+      check_unlisted_origins(certificate, unlisted);
+      return !unlisted.list.empty() || has_finding(findings, "banned") || has_finding(findings, "measure") ||
+             has_finding(findings, "origin_unstated");
+    };
+    admit(findings, false, result);
+    if (awaits_release(certificate) && is_restricted())
+      admit({{make_concern("restricted", ConcernLevel::kStop, "", 0)}}, false, result);
+    // The same for every certificate, because a shorter list would tell the reader something about this one.
+    result.hidden = {Facts::kIncidents, Facts::kRestrictions, Facts::kTraderReports, Facts::kSources};
+    result.unexamined = {Facts::kNotes, Facts::kComparisons};
+    result.missing.erase(Facts::kCorrections);
+    return sorted(std::move(result));
   }
 
-  void find_uncovered_note(const v1::TradeNoteRecord& note, Findings& findings) const {
-    const auto licence = ledger::Transaction(state_).find<v1::LicenceRecord>(note.licence());
-    // A cancelled licence has a concern of its own.
-    if (!licence || licence->last_correction().empty() || licence->cancelled() || note.cancelled()) return;
-    if (!ledger::licence_covers(*licence, note))
-      findings.push_back({make_concern("note_not_covered", ConcernLevel::kCheck, licence->participant(), 0,
-                                       {{"licence", note.licence()}})});
+  /// Returns true for the authorities and observers, who may read notes, comparisons, motions and all shipments. The
+  /// answer does not depend on whether any exist. A client learns it only when the node refuses the notes.
+  [[nodiscard]] bool may_search(const v1::CertificateRecord& certificate, const Concerns& result) const {
+    return !result.hides_findings && may_read(ledger::key_of<v1::NotesRecord>(certificate.number()));
+  }
+
+  void find_notes(const v1::CertificateRecord& certificate, Findings& findings, Concerns& result) const {
+    result.hides_findings = !may_search(certificate, result);
+    try {
+      if (!result.hides_findings) find_attached_notes(state_, certificate, findings);
+    } catch (const RecordUnavailable& unavailable) {
+      result.hides_findings = unavailable.is_denied;
+      // The files of earlier releases have no notes, and keep their headlines.
+      if (!unavailable.is_denied) (lister_ == nullptr ? result.unexamined : result.missing).insert(Facts::kNotes);
+    }
+  }
+
+  void search_comparisons(const v1::CertificateRecord& certificate, Findings& findings, Concerns& result) {
+    if (lister_ == nullptr || !may_search(certificate, result)) return;
+    attempt(Facts::kComparisons, result, [&] { find_comparisons(rules(), *lister_, certificate, findings); });
+  }
+
+  void search_motions(const v1::CertificateRecord& certificate, Findings& findings, Concerns& result) {
+    if (lister_ == nullptr || !awaits_release(certificate) || !may_search(certificate, result)) return;
+    if (!std::exchange(has_listed_motions_, true))
+      attempt(Facts::kRestrictions, result, [&] { proposals_ = proposed_measures(rules(), *lister_); });
+    // One participant could open too many motions, which must not change every headline.
+    if (proposals_)
+      find_proposed_measures(*proposals_, certificate, findings);
+    else
+      result.unexamined.insert(Facts::kIndirectRestrictions);
   }
 
   void find_messages(const v1::CertificateRecord& certificate, Findings& findings, Concerns& result) const {
@@ -253,6 +295,14 @@ class Assessor::Search {
     for (const v1::Source& source : certificate.sources())
       if (is_holder_code(source.number()) && seen.insert(source.number()).second)
         attempt(Facts::kSources, result, [&] { inherit(source.number(), is_draft, result); });
+    if (lister_ == nullptr || !result.unexamined.contains(Facts::kEarlierShipments)) return;
+    if (!may_search(certificate, result)) {
+      result.unexamined.insert(Facts::kMineRecords);
+      return;
+    }
+    Findings findings;
+    attempt(Facts::kSources, result, [&] { mines_.find_in_earlier_mines(rules(), certificate, findings); });
+    admit(findings, true, result);
   }
 
   /// Returns the origins that a re-export does not list, but that a correction may have added to its goods.
@@ -303,14 +353,32 @@ class Assessor::Search {
     }
   }
 
+  /// Its notes are not read, because they are no longer checks once the goods are received.
+  Concerns of_source(const v1::CertificateRecord& import, bool hides_findings) {
+    Concerns result;
+    result.hides_findings = hides_findings;
+    Findings findings = own_findings(import, result);
+    // The search for hidden origins tests that origin against the bans of the re-export's own importer.
+    std::erase_if(findings, [](const Finding& one) { return one.concern.code() == "origin_unstated"; });
+    search_comparisons(import, findings, result);
+    const bool is_readable = may_read(key_of(import));
+    admit(findings, is_readable, result);
+    if (!is_readable)
+      result.hidden.insert(Facts::kSources);
+    else if (!import.sources().empty())
+      result.unexamined.insert(Facts::kEarlierShipments);
+    return result;
+  }
+
   void inherit(const std::string& id, bool is_draft, Concerns& result) {
     const ledger::Transaction records(state_);
     const auto import = is_certificate_id(id) ? records.find<v1::CertificateRecord>(id) : std::nullopt;
     const auto lot = import ? std::nullopt : records.find<v1::LotRecord>(id);
     if (!import && !lot) return;
-    Concerns source = import ? own_concerns(*import) : of_other(*lot, id);
+    Concerns source = import ? of_source(*import, result.hides_findings) : of_other(*lot, id);
+    result.unexamined.merge(source.unexamined);
     if (!source.missing.empty()) result.missing.insert(Facts::kSources);
-    if (!source.hidden.empty() || (import && !may_read(key_of(*import)))) result.hidden.insert(Facts::kSources);
+    if (!source.hidden.empty()) result.hidden.insert(Facts::kSources);
     for (Concern& concern : source.list) {
       if (concern.level == ConcernLevel::kNote || (concerns_only_new_draws(concern) && !is_draft)) continue;
       // One false report must not halt every later shipment.
@@ -328,6 +396,7 @@ class Assessor::Search {
     SourceOrigins found;
     if (const auto import = is_certificate_id(id) ? records.find<v1::CertificateRecord>(id) : std::nullopt) {
       found.origins = ledger::origins_of(*import);
+      if (lister_ != nullptr) found.presumed_origin = presumed_origin(*import);
       found.receipt_day = first_receipt_day(*import);
       for (const v1::Source& source : import->sources()) found.sources.push_back(source.number());
     } else if (const auto lot = records.find<v1::LotRecord>(id)) {
@@ -347,15 +416,19 @@ class Assessor::Search {
     };
     for (const v1::Source& source : certificate.sources()) enqueue(source.number());
     std::set<std::string> tested = origin_names(ledger::origins_of(certificate));
+    std::set<std::string> presumed = tested;
     for (std::size_t next = 0; next < queue.size(); ++next) {
       if (next == kMixedSourcesMax) throw RecordUnavailable{};
       const std::string& id = queue[next];
       const SourceOrigins& source = origins_of_source(id);
       if (follows_all || source.origins.has_unknown) std::ranges::for_each(source.sources, enqueue);
+      const auto add = [&](std::optional<Concern> concern) {
+        if (concern) admit({{*std::move(concern), ledger::key_of<v1::CertificateRecord>(id)}}, true, result);
+      };
       for (const std::string& origin : origin_names(source.origins))
-        if (tested.insert(origin).second)
-          if (auto concern = find_hidden_origin(rules(), certificate, origin))
-            admit({{*std::move(concern), ledger::key_of<v1::CertificateRecord>(id)}}, true, result);
+        if (tested.insert(origin).second) add(find_hidden_origin(rules(), certificate, origin));
+      if (!source.presumed_origin.empty() && presumed.insert(source.presumed_origin).second)
+        add(find_unstated_origin(rules(), certificate, id, source.presumed_origin));
     }
   }
 
@@ -363,7 +436,11 @@ class Assessor::Search {
   const TimeMs now_;
   const Audience audience_;
   std::optional<RulesView> rules_;
-  std::uint64_t note_work_bytes_ = 0;
+  /// Null for a file, whose assessment must keep the headlines of earlier releases.
+  const StateLister* const lister_ = state_.lister();
+  MineSearch mines_{state_};
+  bool has_listed_motions_ = false;
+  std::optional<std::vector<ProposedMeasure>> proposals_;
   std::map<std::string, SourceOrigins> source_origins_;
 };
 
@@ -386,13 +463,7 @@ Concerns Assessor::of(const v1::LotRecord& lot) {
 
 Concerns Assessor::of(const v1::LicenceRecord& licence) {
   Findings findings;
-  if (licence.revoked_ms() != 0)
-    findings.push_back({make_concern(
-        "licence_revoked", ConcernLevel::kCheck, licence.participant(), licence.revoked_ms(),
-        {{"participant", licence.participant()}, {"licence", licence.id()}, {"cause", licence.cause()}})});
-  if (licence.cancelled())
-    findings.push_back({make_concern("licence_cancelled", ConcernLevel::kCheck, licence.participant(), 0,
-                                     {{"participant", licence.participant()}, {"licence", licence.id()}})});
+  find_in_licence(licence, findings);
   return search_->of_other(licence, licence.id(), std::move(findings));
 }
 

@@ -2,6 +2,7 @@
 // Thread-safe: value types and pure functions.
 #pragma once
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <cstdint>
 #include <string>
@@ -15,6 +16,9 @@
 
 namespace kimberlite::facts {
 
+/// The most lost certificates that are read for one replacement.
+inline constexpr int kLostCertificatesMax = 10;
+
 struct Finding {
   Concern concern;
   /// The state key of the record with the details, if the reader of the assessed record may be unable to read it.
@@ -22,6 +26,10 @@ struct Finding {
 };
 
 using Findings = std::vector<Finding>;
+
+inline bool has_finding(const Findings& findings, std::string_view code) {
+  return std::ranges::any_of(findings, [&](const Finding& one) { return one.concern.code() == code; });
+}
 
 /// Returns a concern of the kind `code`, which `party` caused at `at_ms`. REQUIRES: concern_kinds() has the code.
 inline Concern make_concern(std::string_view code, ConcernLevel level, std::string party, std::int64_t at_ms,

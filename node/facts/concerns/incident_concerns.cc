@@ -13,9 +13,6 @@
 namespace kimberlite::facts {
 namespace {
 
-/// The most lost certificates that are read for one replacement.
-constexpr int kLostCertificatesMax = 10;
-
 std::optional<v1::IncidentRecord> open_incident(const StateReader& state, const std::string& number) {
   auto incident = ledger::Transaction(state).find<v1::IncidentRecord>(number);
   return incident && incident->closed_ms() == 0 ? incident : std::nullopt;

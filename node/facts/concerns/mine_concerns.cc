@@ -5,6 +5,7 @@
 
 #include "node/ledger/certificate/barred_shipment.h"
 #include "node/ledger/certificate/ship.h"
+#include "node/ledger/controls/notes.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/closed_areas.h"
 #include "node/ledger/state_key.h"
@@ -50,6 +51,31 @@ void find_mining_in_closure(const ledger::Context& context, const std::string& p
 }
 
 }  // namespace
+
+void find_in_licence(const v1::LicenceRecord& licence, Findings& findings) {
+  const std::string key = ledger::key_of<v1::LicenceRecord>(licence.id());
+  if (licence.revoked_ms() != 0)
+    findings.push_back(
+        {make_concern("licence_revoked", ConcernLevel::kCheck, licence.participant(), licence.revoked_ms(),
+                      {{"participant", licence.participant()}, {"licence", licence.id()}, {"cause", licence.cause()}}),
+         key});
+  if (licence.cancelled())
+    findings.push_back({make_concern("licence_cancelled", ConcernLevel::kCheck, licence.participant(), 0,
+                                     {{"participant", licence.participant()}, {"licence", licence.id()}}),
+                        key});
+}
+
+bool find_uncovered_note(const ledger::Transaction& records, const v1::TradeNoteRecord& note, Findings& findings) {
+  const auto licence = records.find<v1::LicenceRecord>(note.licence());
+  // A cancelled licence has a concern of its own.
+  if (!licence || licence->last_correction().empty() || licence->cancelled() || note.cancelled() ||
+      ledger::licence_covers(*licence, note))
+    return false;
+  findings.push_back(
+      {make_concern("note_not_covered", ConcernLevel::kCheck, licence->participant(), 0, {{"licence", note.licence()}}),
+       ledger::key_of<v1::TradeNoteRecord>(note.id())});
+  return true;
+}
 
 ledger::NoteDraws noted_draws(const ledger::Transaction& records, const v1::CertificateRecord& certificate) {
   if (certificate.basis() != v1::BASIS_PRODUCTION) return {};

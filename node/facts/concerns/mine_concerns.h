@@ -1,14 +1,21 @@
-// Compares a certificate with the mines to which its export note leads. Not thread-safe, like the context.
+// Assesses licences and notes, and compares a certificate with its mines. Not thread-safe, like the context.
 #pragma once
 
 #include <vector>
 
+#include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/concerns/finding.h"
 #include "node/ledger/context.h"
 #include "node/ledger/controls/mines.h"
 
 namespace kimberlite::facts {
+
+/// Appends a concern if the licence is revoked, and one if it is cancelled.
+void find_in_licence(const v1::LicenceRecord& licence, Findings& findings);
+
+/// Appends a concern, and returns true, if a correction of its licence has left the note uncovered.
+bool find_uncovered_note(const ledger::Transaction& records, const v1::TradeNoteRecord& note, Findings& findings);
 
 /// Returns the draws of the export note that covers the certificate's goods, if any.
 ledger::NoteDraws noted_draws(const ledger::Transaction& records, const v1::CertificateRecord& certificate);

@@ -1,7 +1,6 @@
 #include "node/facts/concerns/restriction_concerns.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "node/facts/concerns/certificate_steps.h"
@@ -40,21 +39,6 @@ void find_embargoes(const ledger::Context& context, const ledger::OriginSet& ori
                     Findings& findings) {
   for (const std::string& origin : origins.known)
     add_measure(ledger::origin_embargo(context, origin), is_stock, findings);
-}
-
-void find_closure(const ledger::Context& context, const std::string& participant, std::set<std::string> zones,
-                  Findings& findings) {
-  zones.erase("");
-  if (zones.empty()) return;
-  const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, participant);
-  for (const v1::AreaClosure& closure : areas.closures())
-    if (ledger::is_still_closed(closure) && std::ranges::any_of(zones, [&](const std::string& zone) {
-          return ledger::is_same_area(participant, closure.zone(), zone);
-        }))
-      findings.push_back(
-          {make_concern("area_closed", ConcernLevel::kCheck, participant, closure.from_ms(),
-                        {{"participant", participant}, {"zone", closure.zone()}, {"cause", closure.cause()}}),
-           ledger::key_of<v1::ClosedAreasRecord>(participant)});
 }
 
 std::optional<ledger::ApplicableBan> ban_before_receipt(const ledger::Context& context,
@@ -141,9 +125,24 @@ void find_restrictions(const ledger::Context& context, const v1::LicenceRecord& 
   find_closure(context, licence.participant(), {licence.area()}, findings);
 }
 
+void find_closure(const ledger::Context& context, const std::string& participant, std::set<std::string> zones,
+                  Findings& findings) {
+  zones.erase("");
+  if (zones.empty()) return;
+  const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, participant);
+  for (const v1::AreaClosure& closure : areas.closures())
+    if (ledger::is_still_closed(closure) && std::ranges::any_of(zones, [&](const std::string& zone) {
+          return ledger::is_same_area(participant, closure.zone(), zone);
+        }))
+      findings.push_back(
+          {make_concern("area_closed", ConcernLevel::kCheck, participant, closure.from_ms(),
+                        {{"participant", participant}, {"zone", closure.zone()}, {"cause", closure.cause()}}),
+           ledger::key_of<v1::ClosedAreasRecord>(participant)});
+}
+
 void find_closed_mines(const ledger::Context& context, const v1::CertificateRecord& certificate,
                        const std::vector<ledger::MinedGoods>& mines, Findings& findings) {
-  if (std::ranges::any_of(findings, [](const Finding& one) { return one.concern.code() == "trade_barred"; })) return;
+  if (has_finding(findings, "trade_barred")) return;
   const std::string& exporter = certificate.exporter();
   if (is_in_phase(certificate, {kUnshipped}) && context.has(RulesFeature::kClosuresFollowNotes))
     return add_trade_bar(ledger::require_mines_open(context, ledger::acting_participant(context, exporter), mines),
@@ -155,13 +154,16 @@ void find_closed_mines(const ledger::Context& context, const v1::CertificateReco
   find_closure(context, exporter, std::move(areas), findings);
 }
 
+Concern concern_of_ban(std::string_view code, ConcernLevel level, const v1::BanRecord& ban) {
+  return make_concern(code, level, ban.importer(), ban_known_since_ms(ban),
+                      {{"importer", ban.importer()}, {"origin", ban.origin()}, {"instrument", ban.instrument()}});
+}
+
 void find_ban(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings) {
   const auto found = ban_before_receipt(context, certificate);
   if (!found) return;
   const v1::BanRecord ban = strictest_ban(context, certificate, found->ban);
-  findings.push_back(
-      {make_concern("banned", ConcernLevel::kStop, ban.importer(), ban_known_since_ms(ban),
-                    {{"importer", ban.importer()}, {"origin", ban.origin()}, {"instrument", ban.instrument()}})});
+  findings.push_back({concern_of_ban("banned", ConcernLevel::kStop, ban)});
   if (ledger::can_be_excepted(certificate, ban, context.rules_version))
     findings.back().concern.values["exceptions"] = "allowed";
 }

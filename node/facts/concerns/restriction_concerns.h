@@ -1,13 +1,15 @@
-// Finds the concerns that measures, import bans, closed areas and revoked licences cause. The lookups are those of the
+// Finds the concerns that measures, import bans and closed areas cause. The lookups are those of the
 // rules. Not thread-safe, like the context.
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "kimberlite/v1/controls.pb.h"
+#include "kimberlite/v1/measures.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/concerns/finding.h"
 #include "node/ledger/context.h"
@@ -31,10 +33,15 @@ void find_restrictions(const ledger::Context& context, const v1::LicenceRecord& 
 void find_shipment_under_measure(const ledger::Context& context, const v1::CertificateRecord& certificate,
                                  Findings& findings);
 
+/// Appends a concern for each of the participant's `zones` that is closed.
+void find_closure(const ledger::Context& context, const std::string& participant, std::set<std::string> zones,
+                  Findings& findings);
 /// Appends the closures that cover the certificate's mines, unless `findings` already has them for its zone.
 void find_closed_mines(const ledger::Context& context, const v1::CertificateRecord& certificate,
                        const std::vector<ledger::MinedGoods>& mines, Findings& findings);
 
+/// Returns a concern with the ban's importer, origin and legal basis.
+Concern concern_of_ban(std::string_view code, ConcernLevel level, const v1::BanRecord& ban);
 /// Appends a concern if the importer bans the goods, and no office has confirmed their receipt.
 void find_ban(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings);
 /// Adds a note for each ban from which the importing office has excepted the goods, even if it was lifted since.

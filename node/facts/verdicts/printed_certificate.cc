@@ -105,6 +105,7 @@ constexpr auto kConcernVerdicts = std::to_array<std::pair<std::string_view, v1::
     {"duplicate_answered", v1::PAPER_VERDICT_DUPLICATE_ANSWERED},
     {"expired", v1::PAPER_VERDICT_EXPIRED},
     {"trade_barred", v1::PAPER_VERDICT_NOT_CLEARED},
+    {"restricted", v1::PAPER_VERDICT_RESTRICTED},
     {"banned", v1::PAPER_VERDICT_BANNED},
 });
 
@@ -232,7 +233,7 @@ v1::PaperVerdict CertificateAssessment::headline() const {
   if (verdict != v1::PAPER_VERDICT_VALID) return verdict;
   if (concerns.level() >= ConcernLevel::kCheck) return v1::PAPER_VERDICT_CONCERNS;
   if (!concerns.missing.empty()) return v1::PAPER_VERDICT_PARTLY_CHECKED;
-  return concerns.hidden.empty() ? verdict : v1::PAPER_VERDICT_GENUINE;
+  return concerns.hidden.empty() && !concerns.hides_findings ? verdict : v1::PAPER_VERDICT_GENUINE;
 }
 
 CertificateAssessment describe_state(const v1::CertificateRecord& certificate) {
