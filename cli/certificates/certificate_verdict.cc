@@ -17,6 +17,7 @@ void print_titled_verdict(std::ostream& out, const facts::CertificateAssessment&
   if (assessment.revision > 1 || assessment.of_revision == v1::PAPER_VERDICT_ALTERED)
     out << "The current revision is " << assessment.revision << ". A printed copy that shows none is revision 1.\n";
   print_concerns(out, assessment.concerns);
+  if (!assessment.concerns.unexamined.empty()) out << facts::describe_unexamined(assessment.concerns) << '\n';
   if (assessment.contact_to_call)
     out << "Office to contact: " << printable(facts::describe_contact(*assessment.contact_to_call)) << '\n';
   if (assessment.issuer_contact) out << describe_issuer_contact(assessment) << '\n';

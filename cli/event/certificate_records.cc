@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <optional>
 #include <ranges>
 #include <set>
 #include <utility>
@@ -26,8 +27,8 @@ std::set<std::string> keys_of_route(const std::string& exporter, const std::stri
 Result<void> prefetch_certificate(NodeClient& node, const std::string& number) {
   const std::string key = ledger::key_of<v1::CertificateRecord>(number);
   const std::string printed(printed_number_of(number));
-  TRY(node.prefetch({key, "recordings/" + printed, "incident/" + printed, "export-note/" + printed, "network",
-                     ledger::prefix_key(number.substr(0, number.find('-')))}));
+  TRY(node.prefetch({key, "recordings/" + printed, "incident/" + printed, "export-note/" + printed, "notes/" + number,
+                     "network", ledger::prefix_key(number.substr(0, number.find('-')))}));
   const auto value = node.value(key);
   v1::CertificateRecord certificate;
   if (!value || !*value || !certificate.ParseFromString(**value)) return {};
@@ -73,9 +74,14 @@ std::string padded_if_recorded(const ClientConfig& config, std::int64_t timeout_
 }
 
 RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms) {
-  return RemoteState([&config, timeout_ms](const std::string& key) {
+  const auto fetch = [&config, timeout_ms](const std::string& key) {
     return call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.value(key); });
-  });
+  };
+  const auto list = [&config, timeout_ms](const std::string& prefix) {
+    auto records = call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.values(prefix); });
+    return records ? std::optional(*std::move(records)) : std::nullopt;
+  };
+  return RemoteState(fetch, list, RemoteState::Series::kNotPrefetched);
 }
 
 const v1::CertificateRecord* obvious_record(const std::vector<v1::CertificateRecord>& records) {

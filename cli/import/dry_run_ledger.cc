@@ -31,7 +31,9 @@ DryRunLedger::DryRunLedger(NodeClient& node, const GenesisDocument& genesis, con
                     auto records = list_in_batches(node, prefix);
                     return records ? std::optional(*std::move(records)) : std::nullopt;
                   }),
-      state_([this](const std::string& key) { return fetch_for_dry_run(read_ahead_, key); }),
+      state_([this](const std::string& key) { return fetch_for_dry_run(read_ahead_, key); },
+             [this](const std::string& prefix) { return read_ahead_.list(prefix); },
+             RemoteState::Series::kNotPrefetched),
       chain_id_(genesis.chain_id),
       genesis_time_(genesis.genesis->genesis_time_ms()),
       node_name_(node.address().name),
@@ -76,6 +78,13 @@ Result<Verdict> DryRunLedger::apply_rules(const SignedBytes& envelope) {
 
 Result<std::optional<std::string>> DryRunLedger::record(const std::string& key, std::string_view /*party*/) {
   return state_.read([&](const StateReader& records) { return records.get(key); });
+}
+
+std::optional<StateChanges> DryRunLedger::records(const std::string& prefix, std::string_view /*party*/) {
+  // The state lists whole kinds of records. A block of numbers is not needed, because record() reads ahead.
+  if (!prefix.ends_with('/')) return std::nullopt;
+  return state_.read([&](const StateReader& state) { return state.lister()->with_prefix(prefix); })
+      .value_or(std::nullopt);
 }
 
 StateChanges DryRunLedger::take_predicted_changes() {

@@ -32,6 +32,7 @@ class DryRunLedger : public LedgerBackend {
   /// UNAVAILABLE.
   std::vector<SubmitResult> wait_for_results() override;
   Result<std::optional<std::string>> record(const std::string& key, std::string_view party) override;
+  std::optional<StateChanges> records(const std::string& prefix, std::string_view party) override;
   StateChanges take_predicted_changes() override;
   bool set_upcoming(const UpcomingIds& upcoming) override {
     read_ahead_.set_upcoming(upcoming);

@@ -52,7 +52,9 @@ EventCompletion::EventCompletion(LedgerBackend& backend, UsualFiguresLookup usua
             note_fetched(started);
             return records;
           }),
-      state_([this](const std::string& key) { return read_ahead_.fetch(key); }),
+      state_([this](const std::string& key) { return read_ahead_.fetch(key); },
+             [this](const std::string& prefix) { return read_ahead_.list(prefix); },
+             RemoteState::Series::kNotPrefetched),
       usual_of_(std::move(usual_of)) {}
 
 void EventCompletion::note_fetched(std::chrono::steady_clock::time_point started) {

@@ -54,10 +54,10 @@ std::vector<std::string> RecordReadAhead::with_upcoming(const std::string& key, 
 bool RecordReadAhead::list_block(std::span<const std::string> keys) {
   const std::string block = keys.front().substr(0, keys.front().size() - kBlockDigits);
   const auto is_in_block = [&](const std::string& key) { return key.starts_with(block); };
-  if (!list_ || std::cmp_less_equal(std::ranges::count_if(keys, is_in_block), kRecordBatchMax)) return false;
+  if (!can_list_blocks_ || std::cmp_less_equal(std::ranges::count_if(keys, is_in_block), kRecordBatchMax)) return false;
   const auto records = list_(block);
   if (!records) {
-    list_ = nullptr;
+    can_list_blocks_ = false;
     return false;
   }
   for (const std::string& key : keys) {

@@ -24,7 +24,7 @@ namespace kimberlite::cli {
 
 /// The prefixes of the state keys that end with a certificate number or a lot id.
 inline constexpr auto kNumberedKeyPrefixes =
-    std::to_array<std::string_view>({"certificate/", "recordings/", "incident/", "export-note/", "lot/"});
+    std::to_array<std::string_view>({"certificate/", "recordings/", "incident/", "export-note/", "notes/", "lot/"});
 /// The number of upcoming ids that are worth announcing.
 inline constexpr std::size_t kUpcomingIdsMax = 256;
 
@@ -33,13 +33,15 @@ class RecordReadAhead {
   /// Has the contract of LedgerBackend::record_batch().
   using FetchBatch = std::function<Result<RecordBatch>(std::span<const std::string> keys)>;
 
-  /// `list` is not used again once it has failed, as it does for a trader.
+  /// `list` is not used for reading ahead once it has failed, as it does for a trader.
   RecordReadAhead(FetchBatch fetch, RemoteState::List list) : fetch_(std::move(fetch)), list_(std::move(list)) {}
 
   /// `upcoming` may be empty.
   void set_upcoming(UpcomingIds upcoming) { upcoming_ = std::move(upcoming); }
   /// Returns the record, or nullopt if there is none. Fails with the errors of the nodes.
   Result<std::optional<std::string>> fetch(const std::string& key);
+  /// Returns the records whose keys start with `prefix`, or nullopt if they cannot be listed. It caches nothing.
+  [[nodiscard]] std::optional<StateChanges> list(const std::string& prefix) const { return list_(prefix); }
   /// Drops the records whose keys start with `prefix`.
   void invalidate(std::string_view prefix);
 
@@ -51,6 +53,7 @@ class RecordReadAhead {
 
   FetchBatch fetch_;
   RemoteState::List list_;
+  bool can_list_blocks_ = true;
   UpcomingIds upcoming_;
   RecordBatch fetched_;                 ///< cleared when it reaches kCachedRecordsMax
   std::set<std::string> in_use_;        ///< the keys without a number that were read since all were last invalidated

@@ -20,7 +20,7 @@ std::optional<std::string> RemoteState::Records::get(std::string_view key) const
   if (const auto changed = changes_.find(key); changed != changes_.end()) return changed->second;
   if (const auto known = cache_.find(key); known != cache_.end()) return known->second;
   const std::string name(key);
-  if (list_ && is_numbered_key(name)) prefetch_series(name);
+  if (list_ && series_ == Series::kPrefetched && is_numbered_key(name)) prefetch_series(name);
   if (const auto known = cache_.find(key); known != cache_.end()) return known->second;
   auto value = fetch_(name);
   if (!value && value.error().reason == Reason::NOT_A_PARTICIPANT)
@@ -73,6 +73,7 @@ void RemoteState::apply(const StateChanges& changes) {
 }
 
 void RemoteState::invalidate(std::string_view prefix) {
+  std::erase_if(records_.lists_, [&](const auto& list) { return list.first.starts_with(prefix); });
   auto& known = records_.cache_;
   for (auto record = known.lower_bound(prefix); record != known.end() && record->first.starts_with(prefix);)
     record = known.erase(record);

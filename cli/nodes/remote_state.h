@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
@@ -32,8 +33,11 @@ class RemoteState {
   /// Fetches all records whose keys start with `prefix`. Returns nullopt on failure.
   using List = std::function<std::optional<StateChanges>(const std::string& prefix)>;
 
+  enum class Series : std::uint8_t { kPrefetched, kNotPrefetched };
+
   /// If `list` is empty, every record is fetched individually, and the state has no lister().
-  explicit RemoteState(Fetch fetch, List list = {}) : records_(std::move(fetch), std::move(list)) {}
+  explicit RemoteState(Fetch fetch, List list = {}, Series series = Series::kPrefetched)
+      : records_(std::move(fetch), std::move(list), series) {}
 
   /// Calls the callback `read(const StateReader&)` and returns its result. If a fetch fails, aborts the callback and
   /// returns the error, so that an offline node is not mistaken for a missing record. Fails with MALFORMED if a fetched
@@ -62,7 +66,8 @@ class RemoteState {
 
   class Records : public StateReader, public StateLister {
    public:
-    Records(Fetch fetch, List list) : fetch_(std::move(fetch)), list_(std::move(list)) {}
+    Records(Fetch fetch, List list, Series series)
+        : fetch_(std::move(fetch)), list_(std::move(list)), series_(series) {}
     [[nodiscard]] std::optional<std::string> get(std::string_view key) const override;
     [[nodiscard]] const StateLister* lister() const override { return list_ ? this : nullptr; }
     [[nodiscard]] std::optional<StateChanges> with_prefix(std::string_view prefix) const override;
@@ -73,6 +78,7 @@ class RemoteState {
 
     Fetch fetch_;
     List list_;
+    Series series_;
     StateChanges changes_;
     mutable std::map<std::string, std::optional<std::string>, std::less<>> cache_;
     mutable std::map<std::string, std::optional<StateChanges>, std::less<>> lists_;  ///< by kind of record

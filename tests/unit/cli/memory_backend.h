@@ -37,6 +37,11 @@ class MemoryBackend : public LedgerBackend, public StateReader {
   Result<std::optional<std::string>> record(const std::string& key, std::string_view /*party*/) override {
     return get(key);
   }
+  std::optional<StateChanges> records(const std::string& prefix, std::string_view /*party*/) override {
+    StateChanges found = state;
+    std::erase_if(found, [&](const auto& record) { return !record.first.starts_with(prefix); });
+    return found;
+  }
   [[nodiscard]] Result<void> check_records_current() const override { return {}; }
 
   StateChanges state;
