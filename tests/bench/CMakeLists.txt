@@ -8,7 +8,7 @@ add_executable(kimberlite-bench
   documents_study.cc import_study.cc tables_study.cc trace_study.cc years_study.cc
   distances.cc sustained_study.cc worldwide_study.cc
   allocation_study.cc bulk_import_study.cc history_study.cc relayed_links.cc single_events.cc
-  flows_study.cc growth_study.cc mixed_trade.cc)
+  check_study.cc flows_study.cc growth_study.cc mixed_trade.cc)
 target_link_libraries(kimberlite-bench PRIVATE
   kimberlite_warnings bench_load chaos_links kimberlite_consensus kimberlite_storage test_ledger
   RocksDB::rocksdb-shared OpenSSL::SSL CLI11::CLI11 absl::synchronization PkgConfig::zip)

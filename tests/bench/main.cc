@@ -53,6 +53,7 @@ struct Options {
   BulkImportStudy bulk_import;
   HistoryStudy history;
   SustainedStudy sustained;
+  CheckStudy check;
   NetworkStudy network;
   SizesStudy sizes;
   RecoveryStudy recovery;
@@ -139,6 +140,18 @@ CLI::App* add_sustained_study(CLI::App& app, Options& options) {
       ->capture_default_str();
   add_baseline_option(*sustained, options);
   return sustained;
+}
+
+CLI::App* add_check_study(CLI::App& app, Options& options) {
+  auto* check = app.add_subcommand("check", "Measure the public check, also of re-exports with many ancestors");
+  check->add_option("--certificates", options.check.certificates, "Number of ordinary certificates")
+      ->check(CLI::Range(1, 9'000'000))
+      ->capture_default_str();
+  check->add_option("--requests", options.check.requests, "Number of checks for each row and daemon")
+      ->check(CLI::Range(1, 1'000))
+      ->capture_default_str();
+  add_baseline_option(*check, options);
+  return check;
 }
 
 CLI::App* add_versions_study(CLI::App& app, VersionsStudy& study) {
@@ -283,7 +296,7 @@ void add_options(CLI::App& app, Options& options) {
        {add_worldwide_study(app, options), add_bulk_import_study(app, options), add_history_study(app, options),
         add_sustained_study(app, options), sizes, recovery, loss, add_documents_study(app, options.documents), soak,
         rules, versions, tables, trace, add_flows_study(app, options.flows), add_growth_study(app, options.growth),
-        add_allocation_study(app, options.allocation), years, imports})
+        add_allocation_study(app, options.allocation), add_check_study(app, options), years, imports})
     study->callback([&options, study] { options.study = study->get_name(); });
 }
 
@@ -296,6 +309,7 @@ bool run(const Options& options, ReportText& text) {
   if (options.study == "bulk-import") return study_bulk_import(options.bulk_import, daemons, options.client, text);
   if (options.study == "history") return study_history(options.history, daemons, options.client, text);
   if (options.study == "sustained") return study_sustained(options.sustained, daemons, text);
+  if (options.study == "check") return study_check(options.check, daemons, text);
   if (options.study == "sizes") {
     text.line("\nceiling: verifications per second / nodes; unit: a synced write and a TLS round trip\n");
     return study_sizes(options.sizes, limits, text);

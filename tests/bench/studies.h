@@ -55,6 +55,14 @@ struct SustainedStudy {
 /// Measures the rate that four nodes sustain while their query tables stay current, and their memory afterwards.
 bool study_sustained(const SustainedStudy& study, const std::vector<Daemon>& daemons, ReportText& text);
 
+struct CheckStudy {
+  std::size_t certificates = 1'000'000;  ///< Number of ordinary certificates.
+  std::size_t requests = 500;            ///< Number of checks for each case, reader and daemon.
+};
+/// Measures the public check of ordinary certificates, and of re-exports with many ancestors. Returns false if a case
+/// takes more than twice as long as with the baseline, and throws if a verdict is wrong.
+bool study_check(const CheckStudy& study, const std::vector<Daemon>& daemons, ReportText& text);
+
 struct NetworkStudy {
   std::size_t nodes = 4;
   std::size_t clients = 8;
