@@ -1,5 +1,7 @@
 #include "node/facts/concerns/attached_concerns.h"
 
+#include <absl/strings/ascii.h>
+
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -14,15 +16,23 @@
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
+#include "proto/base/formats.h"
 
 namespace kimberlite::facts {
 namespace {
 
-/// Visits the certificate's number, and then those of the lost certificates that it replaces.
+/// Visits the certificate's id, and then those of its predecessors.
 template <typename Visit>
 void for_each_number_of_goods(const ledger::Transaction& records, const v1::CertificateRecord& certificate,
                               const Visit& visit) {
-  visit(certificate.number());
+  const std::string& id = certificate.number();
+  visit(id);
+  // An importer's further records of one paper end with a digit from 2, as in AO-0000123-IN2.
+  if (is_recorded_id(id) && absl::ascii_isdigit(static_cast<unsigned char>(id.back()))) {
+    const std::string first = id.substr(0, id.size() - 1);
+    visit(first);
+    for (char digit = '2'; digit < id.back(); ++digit) visit(first + digit);
+  }
   std::string number = certificate.replaces();
   for (int passed = 0; !number.empty(); ++passed) {
     const auto lost = records.find<v1::CertificateRecord>(number);

@@ -1,5 +1,6 @@
 // Finds what others have attached to a certificate without changing its record: notes, and experts' comparisons of its
-// stones. Those of a lost certificate also concern its replacement. Not thread-safe, like the context.
+// stones. Those of its predecessors count too: the lost certificates that it replaces, and its importer's earlier
+// records of the same paper. Not thread-safe, like the context.
 #pragma once
 
 #include "kimberlite/v1/state.pb.h"
