@@ -1,5 +1,5 @@
 // Summarizes the origins of a certificate's goods, and links to the chain of custody.
-import {shareTable, wholeOf} from '../custody/shares';
+import {licenceReservation, shareTable, wholeOf} from '../custody/shares';
 import {h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {card} from '../ui/layout';
@@ -7,7 +7,7 @@ import {percentOf, translate} from '../words/words';
 
 import {Contents} from './contents';
 
-export function originsCard({certificate, shares, participants}: Contents): HTMLElement {
+export function originsCard({certificate, shares, participants, assessment}: Contents): HTMLElement {
   const mined = shares.find(({kind, name}) => kind === 'reach' && name === 'mine');
   const notes = [
     mined ? translate('origins_traced', {share: percentOf(mined.centicarats, wholeOf(shares, 'reach'))}) : '',
@@ -20,7 +20,7 @@ export function originsCard({certificate, shares, participants}: Contents): HTML
       translate('origins_title'),
       [
         shares.length > 0 ? shareTable(shares, 'origin', participants) : null,
-        h('footer', {}, h('small', {}, notes.join(' ')))
+        h('footer', {}, mined && licenceReservation(assessment.concerns), h('small', {}, notes.join(' ')))
       ],
       view);
   element.id = 'origins';

@@ -63,7 +63,8 @@ export function wholeAssessment(all: ChainConcerns): ChainAssessment {
   for (const [id, {concerns}] of all)
     for (const concern of concerns) {
       const {code, level, party, at, values, source} = concern;
-      const key = JSON.stringify([code, level, party, at, values, source]);
+      // The node and the browser's verifier may list the values in different orders.
+      const key = JSON.stringify([code, level, party, at, Object.entries(values).sort(), source]);
       if (!shared.has(key)) shared.set(key, {...concern, ids: []});
       shared.get(key)?.ids.push(id);
     }

@@ -46,10 +46,11 @@ export function chainSections(chain: Chain, options: ChainOptions): Child {
     kind !== 'voucher' && options.hasLinks ? onwardLinks(shares, kind, options) : null
   ]);
   const hasZones = shares.some(({kind, name}) => kind === 'zone' && name !== 'unknown');
+  const warnings = steps.flatMap((step) => indexed.warningsOf(step));
   const legend = legendCard(new Set([...steps.map(voucherOf), ...indexed.connections.map(linkVoucherOf)]));
   return [
     concernCards(options),
-    options.hidesNotes ? h('p', {class: 'soft'}, translate('reach_hidden')) : reachFigures(shares),
+    options.hidesNotes ? h('p', {class: 'soft'}, translate('reach_hidden')) : reachFigures(shares, warnings),
     flowCard(indexed, options),
     correctionsCard(chain, options),
     h('div', {id: 'shares', class: 'cols'},

@@ -1,6 +1,8 @@
 // Renders how a certificate's weight divides: by how far it is traced, by origin, by voucher and by mining zone.
+import {Concern} from '../concerns/concern';
 import {Share} from '../proof/chain';
 import {Child, h, svg} from '../ui/dom';
+import {icon} from '../ui/icons';
 import {amount, capitalized, carats, percentOf, translate} from '../words/words';
 
 import {placeNames, voucherMark} from './step_texts';
@@ -18,9 +20,15 @@ function allocatedNote(share: Share|undefined): Child {
   return h('small', {}, translate('shares_allocated', {weight: carats(share.allocatedCenticarats)}));
 }
 
+/// Renders the reservation that must accompany "Traced to a mine" if one of `concerns` is about an ended licence.
+export function licenceReservation(concerns: Concern[]): Child {
+  if (!concerns.some(({code}) => code === 'licence_revoked' || code === 'licence_cancelled')) return null;
+  return h('small', {class: 'warn'}, icon('warn'), ' ', translate('reach_licence_ended'));
+}
+
 /// Renders the shares that are traced to a mine, to a country, to an allocation, and not at all. Returns null if there
 /// are no shares of the kind "reach".
-export function reachFigures(shares: Share[]): HTMLElement|null {
+export function reachFigures(shares: Share[], concerns: Concern[]): HTMLElement|null {
   const reaches = shares.filter(({kind}) => kind === 'reach');
   if (reaches.length === 0) return null;
   const shareOf = (reach: string) => reaches.find(({name}) => name === reach);
@@ -31,7 +39,7 @@ export function reachFigures(shares: Share[]): HTMLElement|null {
         'div', {}, h('dt', {}, translate(`reach_${reach}`)),
         h('dd', {}, percentOf(centicarats, wholeOf(shares, 'reach')),
           h('small', {}, translate(`reach_${reach}_text`, {weight: carats(centicarats)})),
-          allocatedNote(shareOf(reach))));
+          allocatedNote(shareOf(reach)), reach === 'mine' ? licenceReservation(concerns) : null));
   };
   return h(
       'dl', {id: 'reach', class: 'stats card'}, figure('mine'), figure('country'),

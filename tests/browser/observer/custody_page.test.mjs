@@ -92,11 +92,14 @@ after(async () => {
 
 test('the diagram leads from the licences to the re-export, and its links are as wide as their carats', async () => {
   await browser.visit(`${proxy.address}/certificate/${subject}`);
-  assert.match(await textOf('#origins'), /Botswana\s+600\.00\s+60\.00%[^]*Traced to a mine: 50\.00%/);
+  assert.match(
+      await textOf('#origins'), /Botswana\s+600\.00\s+60\.00%[^]*revoked or cancelled\.\s+Traced to a mine: 50\.00%/);
   await browser.press('View chain of custody');
   await browser.see(verified);
   assert.deepEqual(await all('[role=alert] .alert'), []);
-  assert.match(await textOf('#reach'), /mine\s+50\.00%\s+500\.00 ct[^]*only\s+30\.00%[^]*unknown\s+20\.00%/);
+  assert.match(
+      await textOf('#reach'),
+      /mine\s+50\.00%\s+500\.00 ct[^]*revoked or cancelled[^]*only\s+30\.00%[^]*unknown\s+20\.00%/);
   assert.deepEqual(
       await all('.flow h3'),
       ['Mine', 'Purchase', 'First export or opening stock', 'This certificate', 'Later re-export']);
@@ -107,7 +110,7 @@ test('the diagram leads from the licences to the re-export, and its links are as
   assert.doesNotMatch(await box('certificate/BW-0000001'), /No mine record/);
   assert.match(await box(`certificate/${recorded}`), /Angola → India\s+Recorded by importer only[^]*presented twice/);
   assert.match(await box('certificate/EC-0000001'), /400\.00 ct/);
-  assert.deepEqual((await all('.flagged .name b')).sort(), [recorded, 'BW-P-2']);
+  assert.deepEqual((await all('.flagged .name b')).sort(), [recorded, 'BW-0000001', 'BW-P-2']);
   for (const total of await all('.shares tfoot')) assert.match(total, /Total\s+1,000\.00\s+100\.00%/);
   assert.equal((await all('.shares tfoot')).length, 3);
 
@@ -132,7 +135,8 @@ test('the page and the command list each concern of the chain once, with its rec
   const listed = await all('.concerns .concern');
   assert.equal(listed.length, 2);
   assert.match(listed[0], new RegExp(`^Stop\\s+Number presented twice[^]*Applies to: ${recorded}$`));
-  assert.match(listed[1], /^Check\s+Licence revoked[^]*digging outside the area[^]*Applies to: Licence BW-L-2$/);
+  assert.match(
+      listed[1], /^Check\s+Licence revoked[^]*digging outside the area[^]*Applies to: BW-0000001, Licence BW-L-2$/);
   assert.match(
       office.kimberlite('trace', subject),
       new RegExp(`^STOP: ${recorded}: More than one .*\nCHECK: licence/BW-L-2: BW revoked .*\n\nrelation`));

@@ -9,6 +9,7 @@ export const custodyTexts = {
   reach_unknown: 'Origin unknown',
   reach_hidden: 'This page shows only the records that you may read. The goods may have further mine records.',
   reach_mine_text: '{weight} with a production note',
+  reach_licence_ended: 'A licence behind these goods was revoked or cancelled.',
   reach_country_text: '{weight} with a declared origin but no mine record',
   reach_allocated_text: '{weight} with an origin that a re-exporter declared',
   reach_unknown_text: '{weight} of wholly or partly unknown origin',
