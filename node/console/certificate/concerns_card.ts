@@ -28,6 +28,13 @@ function detailOf({certificate, checked}: Contents, {code, source}: Concern): Ch
   return h('p', {}, translate('contest_responded', {time: moment(time)}), ' ', h('q', {dir: 'auto'}, response));
 }
 
+/// Returns true for an attached note that needs no check, and that the history shows. The history lacks the notes of a
+/// lost predecessor, and those that the tables do not have yet.
+function isOnlyHistory({attachedNotes}: Contents, {code, level, party, values}: Concern): boolean {
+  return code === 'note_attached' && level === 'note' &&
+      attachedNotes.some(({by, text}) => by === party && text === values['message']);
+}
+
 /// Calls `done` once the goods are on hold.
 export function concernsCard(ledger: Ledger, contents: Contents, done: () => void): HTMLElement|null {
   const {assessment, participants, companies} = contents;
@@ -42,6 +49,8 @@ export function concernsCard(ledger: Ledger, contents: Contents, done: () => voi
     const click = () => void startEvent(ledger, openStep(), hold.event, presets, done);
     return h('button', {type: 'button', class: 'primary noprint', click}, translate('batch_hold'));
   };
+  const concerns = assessment.concerns.filter((concern) => !isOnlyHistory(contents, concern));
   return concernPanel(
-      assessment, withCompanies(participants, companies), {detail: (concern) => detailOf(contents, concern), action});
+      {...assessment, concerns}, withCompanies(participants, companies),
+      {detail: (concern) => detailOf(contents, concern), action});
 }

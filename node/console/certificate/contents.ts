@@ -30,6 +30,7 @@ export interface Contents {
   assessment: Assessment;
   duplicateReports: Row<'incidents_reports'>[];  ///< rows of `incidents_reports`
   duplicateAnswers: Row<'incidents_answers'>[];  ///< rows of `incidents_answers`
+  attachedNotes: Row<'notes_notes'>[];           ///< oldest first; empty if the user may not read them
   actions: Actions;
   values: CertificateValues;
   shares: Share[];
@@ -54,7 +55,7 @@ async function ownDuties(ledger: Ledger, number: string): Promise<Row<'today'>[]
 
 /// Throws Refusal: NOT_FOUND if the tables have no such certificate, and NOT_A_PARTICIPANT if the user may not read it.
 export async function loadContents(ledger: Ledger, number: string): Promise<Contents> {
-  const [stored, goods, seals, steps, participantRows, possible, valueRows, assessment] = await Promise.all([
+  const [stored, goods, seals, steps, participantRows, possible, valueRows, assessment, notes] = await Promise.all([
     loadCertificate(ledger, number),
     ledger.query('certificates_hs', {key: number}),
     ledger.query('certificates_seals', {key: number}),
@@ -63,6 +64,7 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
     actionsOn(ledger, `certificate/${number}`),
     CertificateValues.load(ledger, number),
     loadConcernsOf(ledger, number),
+    optional(ledger.query('notes_notes', {key: number, order: 'entry'}), []),
   ]);
   if (!stored) throw new Refusal('NOT_FOUND', 'number', translate('certificate_not_found'));
   const proposers =
@@ -97,6 +99,7 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
     assessment,
     duplicateReports: reports.filter(({kind}) => kind === 'SECOND_PAPER'),
     duplicateAnswers: answers,
+    attachedNotes: notes,
     actions: withRecording(possible, stored, namesByCode(participantRows.filter(isUnconnected))),
     values,
     shares,

@@ -1,4 +1,4 @@
-// The card with a certificate's events, corrections, undone steps and changes of names, newest first.
+// The card with a certificate's events, corrections, undone steps, attached notes and changes of names, newest first.
 import {Correction} from '../api/corrections';
 import {Cells, Row} from '../api/ledger';
 import {ForeignParty, NameChange} from '../api/office';
@@ -119,6 +119,8 @@ export function historyCard(contents: Contents): HTMLElement {
         ({reporter, goods, at}) => ({step: {by: reporter, cause: goods, at}, label: translate('history_duplicate')})),
     ...duplicateAnswers.map(
         ({by, text, at}) => ({step: {by, cause: text, at}, label: translate('history_duplicate_answer')})),
+    ...contents.attachedNotes.map(
+        ({by, text, at}) => ({step: {by, cause: text, at}, label: translate('concern_title_note_attached')})),
     ...contents.companies.changes(contents.certificate).map((change) => nameEntry(contents, change))
   ];
   const timeOf = ({step}: Entry) => Date.parse(String(step['at']));

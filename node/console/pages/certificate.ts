@@ -91,7 +91,7 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     const verification = h('div', {class: 'verification', 'aria-live': 'polite'});
     const done = () => void draw();
     const [buttons, documents, writeOffs, applied, originals] = await Promise.all([
-      certificateActions(ledger, contents, hasProof, done), documentsCard(ledger, stored),
+      certificateActions(ledger, contents, hasProof, done), documentsCard(ledger, contents),
       stored['received'] || stored['last_correction'] ? optional(lotWriteOffsCard(ledger, number), null) : null,
       optional(applicationCards(ledger, contents.certificate), null), optional(originalsCard(ledger, stored), null)
     ]);

@@ -64,12 +64,16 @@ export function watermark(sheet: Sheet): string {
   return [...new Set([kind, sheet.mark])].filter(Boolean).join('\n');
 }
 
+/// The concerns that only the authorities may know of. Even a title would warn a suspected trader.
+const unprintedConcerns = ['trader_message', 'note_attached', 'footprint_differs', 'footprint_matches'];
+
 /// Renders the titles of the stops and checks that are open now, or returns null if there are none. The document leaves
-/// the office, so it omits the traders' messages, which are not on the ledger, and the numbers of the sources.
+/// the office, so it omits `unprintedConcerns` and the numbers of the sources.
 export function concernsOnPaper({assessment}: Sheet, render: typeof bilingual): HTMLElement|null {
   const line = (words: () => string) => h('p', {class: 'open-concerns'}, render(words));
   if (assessment?.failed) return line(() => translate('paper_concerns_unchecked'));
-  const open = assessment?.concerns.filter(({code, level}) => level !== 'note' && code !== 'trader_message') ?? [];
+  const open =
+      assessment?.concerns.filter(({code, level}) => level !== 'note' && !unprintedConcerns.includes(code)) ?? [];
   const titles = () => open.map(({source, ...concern}) => {
     const title = concernTitle(concern);
     return translate(
