@@ -227,7 +227,7 @@ test('a bank without a key verifies the receipt and the importer’s name', asyn
   code = await scanPrint();
   assert.match(await textOf(phone, '.sheet'), /Sample Gems NV\s+1 Example Street[^]*\/receipt to verify this receipt/);
   await assertFitsPhone();
-  await assertVerdict(code, 'green', /^Import confirmed\n[^]*Sample Gems NV[^]*1,500\.00 ct[^]*\d+ \w+ \d{4}/);
+  await assertVerdict(code, 'grey', /^Import confirmed\n[^]*Sample Gems NV[^]*1,500\.00 ct[^]*\d+ \w+ \d{4}/);
 
   const importer = Buffer.from(code.split('.')[3], 'base64url');
   for (const secret of [code.split('.')[3], importer.subarray(32, 48).toString('hex'), 'Sample'])
@@ -293,7 +293,7 @@ test('the receipt outlasts the importer’s key, but not its withdrawal', async 
   const awaitNode = (condition) => until('the node has the event', condition);
   office.send('EC', {action: 'key.revoke', public_key: key});
   await awaitNode(async () => (await get(`record/key/${key}`)).record.revoked);
-  await assertVerdict(code, 'green', /Sample Gems NV/);
+  await assertVerdict(code, 'grey', /Sample Gems NV/);
   assert.match(office.kimberlite('check', code, '--read-as', 'EC'), /^IMPORT CONFIRMED[^]*1500\.00 ct/);
 
   office.send('EC', {action: 'receipt.withdraw', number: whole, cause: 'THE WRONG PARCEL'});

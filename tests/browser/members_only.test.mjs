@@ -8,6 +8,7 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {startNetwork} from './support/network.mjs';
 import * as office from './support/office.mjs';
+import {enterConsignees, enterOwnNames, openOriginals, printPages} from './support/printing.mjs';
 import {until} from './support/wait.mjs';
 
 let browser;
@@ -176,6 +177,76 @@ test('an observer offers assistance on a record whose proof it may not read', as
   await browser.act('assistance.offer');
   await browser.find('.step [name=text]');
   assert.equal(await browser.run('return document.querySelector(".step [name=id]").value'), 'N-1');
+});
+
+const noted = 'IN-0000002';
+const textOf = (selector) =>
+    browser.waitFor(selector, 'return document.querySelector(arguments[0])?.innerText', selector);
+/// The fragment of the address in the QR code of `noted`.
+let scanned;
+
+/// Opens the check at India's node, and returns the page's text once its verdict has this colour.
+async function check(fragment, colour) {
+  await browser.visit(`http://${nodes.IN}/${fragment}`);
+  await browser.find(`.verdict.${colour} small`);
+  return browser.text();
+}
+
+test('an officer reads attached notes in the history, and the printed certificate omits them', async () => {
+  office.issue(noted, 'EC', {hs: [{hs: '710231', carats: '1500.00', usd: '88000.00'}]});
+  office.send('AE', {action: 'cert.note', number: noted, text: '<b>Seen in Dubai</b>', digest: 'ab'.repeat(32)});
+  await browser.signIn(nodes.IN, office.keyFile('IN', 'body-IN-AUTHORITY'));
+  assert.match(await check(`#${noted}`, 'green'), /GENUINE AND VALID/);
+  office.send('IN', {action: 'cert.note', number: noted, text: 'Issued on a forged invoice'});
+  const {text} = await look(`http://${nodes.IN}/certificate/${noted}`);
+  assert.match(
+      await textOf('.log'),
+      /^Note attached\s+Issued on a forged invoice\s+India[^]*<b>Seen in Dubai<\/b>[^]*\nIssued\n/);
+  assert.match(await textOf('.concern.check'), /forged invoice/);
+  assert.equal(text.match(/Seen in Dubai/g).length, 1);
+
+  enterOwnNames();
+  await enterConsignees(noted);
+  await browser.visit(`http://${nodes.IN}/paper/${noted}`);
+  await openOriginals(browser);
+  const {pages, scan} = await printPages(browser);
+  assert.doesNotMatch(pages.join(), /Open concerns|Note attached|forged invoice/);
+  scanned = new URL(scan()).hash;
+});
+
+test('a trader sees no trace of the notes, no warning and no advice to sign in', async () => {
+  await browser.signIn(nodes.IN, office.keyFile('IN', 'trader-IN-TRADER-01'));
+  const {text} = await look(`http://${nodes.IN}/certificate/${noted}`);
+  assert.doesNotMatch(text, /attached|forged invoice|Seen in Dubai/i);
+  assert.equal(await browser.run('return document.querySelectorAll(".attention, .blocked, .unchecked").length'), 0);
+  const checked = await check(scanned, 'grey');
+  assert.match(checked, /An officer makes the full check/);
+  assert.doesNotMatch(checked, /sign in|Not checked|attached/i);
+  await browser.signOut();
+});
+
+test('a visitor’s scan is neutral and fits a phone, and a typed number reveals no detail', async () => {
+  await browser.setWidth(360, 820);
+  await browser.go(`http://${nodes.IN}/`);
+  const text = await check(scanned, 'grey');
+  assert.match(text, /GENUINE\s+Compare the paper with this list\.\s+Before you release the goods, sign in/);
+  assert.match(
+      text, /13\s+HS code\s+7102\.31\s+15\s+Weight in carats\s+1,500\.00\s+16\s+Value in US\$\s+88,000\.00\s+If/);
+  assert.doesNotMatch(text, /Not checked|Not examined|attached|History/);
+  assert.ok(
+      await browser.run('return document.body.scrollHeight <= innerHeight && document.body.scrollWidth <= innerWidth'));
+  assert.doesNotMatch(await check(`#${noted}`, 'grey'), /must show|1,500|88,000|TRADER|AUTHORITY|European/);
+  assert.match(await check(scanned.slice(0, -20), 'amber'), /IN-0000002\s+NOT FULLY CHECKED[^]*Scan it again/);
+});
+
+test('a visitor’s scan of banned goods is red, and gives no reason', async () => {
+  office.send('IN', {action: 'cert.ship', number: noted, seals: ['S-2']});
+  office.send('EC', {action: 'ban.impose', origin: 'IN', instrument: 'Example Regulation'});
+  const text = await check(scanned, 'red');
+  assert.match(text, /DO NOT RELEASE YET\s+Ask the importing authority\.[^]*UTC\.\s+The paper must show/);
+  assert.doesNotMatch(text, /Regulation|\bban/i);
+  await browser.setWidth(1280);
+  await look(`http://${nodes.BW}/today`);
 });
 
 test('the browser caches no authenticated responses', async () => {

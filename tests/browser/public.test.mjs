@@ -160,14 +160,14 @@ test('offline, the page verifies who signed a QR code', async () => {
   await scan(sealed);
   await browser.see('the ledger cannot be reached');
   await browser.see('SIGNED');
-  await browser.see('The issuing authority (India) signed');
+  await browser.see('India signed the contents of the QR code');
   await browser.see('1,500.00');
   await browser.see('only the ledger shows what has happened since');
   assert.ok(!(await browser.text()).includes('GENUINE'));
 
   // This key was registered after genesis, and the browser has verified its proof.
   await scan(signedBy(newcomer.key, sealed));
-  await browser.see('The issuing authority (India) signed');
+  await browser.see('India signed the contents of the QR code');
 
   // Find the expiry date in the payload. It is 60 days after the issue date, which is yesterday if midnight has just
   // passed.
@@ -217,7 +217,7 @@ test('back online, the ledger’s verdict replaces the offline result', async ()
   await proxy.start();
   await scan(sealed);
   await browser.see('GENUINE');
-  await browser.see('What the printed certificate must show');
+  await browser.see('The paper must show');
   assert.ok(!(await browser.text()).includes('SIGNED'));
 });
 

@@ -68,6 +68,7 @@ test('the public check is neutral about an unconnected exporter', async () => {
   await open(`#${number}`);
   assert.match(await textOf('.verdict.grey'), /NOT ON THIS LEDGER[^]*Angola/);
   assert.doesNotMatch(await browser.text(), /Record printed certificate/);
+  await open('');
   assert.match(await textOf('#totals'), /Not using this ledger: 2/);
   await browser.click('#totals a[href="/participants"]');
   await browser.press('Angola');

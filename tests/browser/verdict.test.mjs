@@ -102,7 +102,8 @@ test('every certificate state shows its verdict and instruction', async () => {
           text: row.text,
           order: row.order,
           concerns: shown,
-          unchecked: []
+          unchecked: [],
+          not_examined: []
         },
         state);
   }

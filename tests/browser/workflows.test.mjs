@@ -186,7 +186,7 @@ test('the QR code shows the signed values, and a modified code is reported as fo
   assert.equal((await rowsAt(nodes.BW, `events?envelope_id=${id}`)).length, 1);
   const [node, sealed] = (await codeFromLog(nodes.BW, number)).split('/#');
   await browser.go(`${node}/#${sealed}`);
-  await browser.see('What the printed certificate must show');
+  await browser.see('The paper must show');
   await browser.see('1,250.50');
   const middle = Math.floor(sealed.length / 2);
   const changed = sealed.slice(0, middle) + (sealed[middle] === 'A' ? 'B' : 'A') + sealed.slice(middle + 1);

@@ -17,6 +17,12 @@ export async function loadCheck(ledger: Ledger, query: Query<'check'>): Promise<
   ];
 }
 
+/// Returns true if a check may have left out a concern, so that its result must not be green. An assessment does not
+/// tell a trader that it lacks the authorities' notes and comparisons.
+export function isPartialCheck({key, status}: Ledger, {unchecked}: Assessment): boolean {
+  return unchecked.length > 0 || (key?.kind === 'trader' && status.log_readers !== 'public');
+}
+
 /// Returns the ids of all certificates that have the number of a /v1/check row.
 export function idsOf(checked: Partial<Row<'check'>>): string[] {
   return String(checked['ids'] ?? '').split(', ').filter(Boolean);

@@ -29,9 +29,9 @@ export function printedDetails(fields: Fields, known: Map<string, string>): Reco
   const add = (name: string, box: number, label: TextKey, show: (value: string) => string = String) => {
     details[name] = {box, label: capitalized(translate(label)), text: fields[name] ? show(String(fields[name])) : ''};
   };
-  const addGoods = (suffix: string, title: string, {carats, usd}: Fields) => {
-    details[`carats${suffix}`] = {box: 15, label: `${title} · ${translate('paper_weight')}`, text: grouped(carats)};
-    details[`usd${suffix}`] = {box: 16, label: `${title} · ${translate('paper_usd')}`, text: grouped(usd)};
+  const addGoods = (suffix: string, prefix: string, {carats, usd}: Fields) => {
+    details[`carats${suffix}`] = {box: 15, label: prefix + translate('paper_weight'), text: grouped(carats)};
+    details[`usd${suffix}`] = {box: 16, label: prefix + translate('paper_usd'), text: grouped(usd)};
   };
   add('number', 1, 'paper_number');
   add('issue_date', 2, 'paper_issued', day);
@@ -45,8 +45,10 @@ export function printedDetails(fields: Fields, known: Map<string, string>): Reco
   add('importer', 9, 'paper_destination', nameOf);
   add('parcels', 10, 'parcels', grouped);
   add('replaces', 12, 'paper_replaces');
-  for (const line of (fields['hs'] ?? []) as Fields[]) addGoods(`_${line['hs']}`, hsCode(line['hs']), line);
-  addGoods('', translate('paper_total'), fields);
+  add('only_hs', 13, 'name_hs', hsCode);
+  const lines = (fields['hs'] ?? []) as Fields[];
+  for (const line of lines) addGoods(`_${line['hs']}`, `${hsCode(line['hs'])} · `, line);
+  addGoods('', lines.length > 0 ? `${translate('paper_total')} · ` : '', fields);
   return details;
 }
 

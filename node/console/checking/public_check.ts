@@ -2,18 +2,18 @@
 // must have.
 import {Cell, Ledger, Query, Row} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
-import {hasStop} from '../concerns/concern';
+import {Assessment, unexaminedText} from '../concerns/concern';
 import {concernList, uncheckedLine} from '../concerns/panel';
 import {plainSigns} from '../formats/codes';
 import {vouchingNotes} from '../records/vouching';
 import {Child, h, link, replace} from '../ui/dom';
 import {loadTexts, TextKey, translate} from '../words/words';
 
-import {loadCheck, recordButton, recordList} from './border_check';
+import {isPartialCheck, loadCheck, recordButton, recordList} from './border_check';
 import {changeLists} from './changes';
 import {checkQrCode, checkUnsignedCode, QrCheckResult} from './qr_check';
 import {ScannedCode} from './qr_payload';
-import {contactLine, showVerdict, verdictOf, worst} from './verdict';
+import {contactLine, showVerdict, Verdict, verdictOf, worst} from './verdict';
 
 /// The text to show for each result that the node returns when it compares a typed weight with the ledger.
 const weights: Record<string, TextKey> = {
@@ -61,9 +61,36 @@ function comparisons({revision = 0, copy, weight}: Row<'check'>): Child {
 
 /// Renders advice for the holder of an import receipt, if the row of /v1/check is about a certificate that has or had
 /// one. The verdict's instruction is meant only for border officers.
-export function receiptHint({receipt = 'none', id}: Row<'check'>): HTMLElement|null {
+function receiptHint({receipt = 'none', id}: Row<'check'>): HTMLElement|null {
   if (receipt === 'none') return null;
   return h('p', {}, translate('receipt_holder'), ' ', h('a', {href: `/receipt/#${id}`}, translate('receipt_verify')));
+}
+
+/// Renders the offices to ask about `verdict`. A sound certificate needs none, and its issuer cannot release goods that
+/// are restricted.
+function contacts(row: Row<'check'>, {name}: Verdict): Child {
+  return [
+    // A forged QR code replaces the node's instruction, and with it the office to call.
+    name === (row['headline'] ?? row['verdict']) ? contactLine(row, 'call') : null,
+    ['valid', 'genuine', 'restricted'].includes(name) ? null : contactLine(row, 'issuer')
+  ];
+}
+
+/// Renders the concerns that `verdict` does not already state, and the facts that were left out. A partial check names
+/// those only to an officer or observer.
+async function findings(
+    ledger: Ledger, assessment: Assessment, verdict: Verdict, known: Map<string, string>): Promise<Child> {
+  const concerns = assessment.concerns.filter(({code}) => code !== 'restricted' || verdict.name !== code);
+  const {unchecked, not_examined: unexamined = []} = assessment;
+  const namesFacts = unchecked.length + unexamined.length > 0 &&
+      (!isPartialCheck(ledger, assessment) || (ledger.key && ledger.key.kind !== 'trader'));
+  // Without these texts, concerns appear in the node's English.
+  if (concerns.length > 0 || namesFacts) await loadTexts('concerns', 'concerns');
+  const list = concernList(concerns, known);
+  return [
+    list && h('section', {class: 'card'}, h('h2', {class: 'sr'}, translate('concerns')), list),
+    namesFacts ? [uncheckedLine(assessment), h('small', {}, unexaminedText(unexamined))] : null
+  ];
 }
 
 /// Checks a certificate and shows the verdict in `place`. `scanned` is its QR code, unless the number was typed. The
@@ -84,16 +111,19 @@ export async function showChecked(
   const copy = row['revision'] ? scanned?.revision ? {revision: scanned.revision} : code.copy : undefined;
   const draw = async(stated?: Query<'check'>): Promise<void> => {
     const [result, assessment, changes] = stated ? await loadCheck(ledger, {number, ...stated}) : first;
-    const {concerns, unchecked, failed} = assessment;
-    // Without these texts, concerns appear in the node's English.
-    if (concerns.length + unchecked.length > 0) await loadTexts('concerns', 'concerns');
-    const ofNode = verdictOf(result, known);
-    let verdict = ofNode;
+    let verdict = verdictOf(result, known);
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);
-    if ((code.isIncomplete || failed) && verdict.colour === 'green')
+    const isSound = ['valid', 'genuine'].includes(verdict.name);
+    const isPartial = verdict.name === 'genuine' || isPartialCheck(ledger, assessment);
+    const advice = isPartial && verdict.colour !== 'red' ?
+        h('p', {}, translate(ledger.key ? 'scan_partial' : 'scan_sign_in')) :
+        null;
+    // The advice replaces the node's words. A local console may use a node of an earlier release, which sends green.
+    if (isSound && isPartial) verdict = {...verdict, colour: 'grey', text: '', order: ''};
+    if (isSound && (code.isIncomplete || assessment.failed))
       verdict = {...verdict, colour: 'amber', title: translate('code_incomplete')};
     // The node's instruction for these verdicts names the seals, which no scan shows.
-    if ((scanned?.envelope || scanned?.revision) && ['valid', 'genuine', 'duplicate_answered'].includes(verdict.name))
+    if ((scanned?.envelope || scanned?.revision) && (isSound || verdict.name === 'duplicate_answered'))
       verdict = {...verdict, order: translate(code.below.length > 0 ? 'scan_compare' : 'scan_compare_weight')};
     const id = result['id'];
     // Signed values that are outdated or were never in effect are not what the paper must show.
@@ -102,21 +132,19 @@ export async function showChecked(
     const current = Number(result['revision'] ?? 0);
     const form = id && code.asksWeight ? copyForm(stated ?? {}, copy ? 0 : current, compare) : null;
     const isAmended = current > 1;
-    const history = id ? h('p', {}, h('a', {href: `/certificate/${id}`}, translate('history'))) : null;
-    // A forged QR code replaces the node's instruction, and with it the office to call.
-    const contacts = [verdict.name === ofNode.name ? contactLine(result, 'call') : null, contactLine(result, 'issuer')];
+    const history =
+        id && (ledger.key || !isPartial) ? h('p', {}, link(`/certificate/${id}`, translate('history'))) : null;
     const report = verdict.name === 'not_issued' ?
         h('p', {}, link(`/events/incident.report/${number}`, translate('check_report'))) :
         null;
-    const list = concernList(concerns, known);
-    // Goods that were imported as they should be have a red verdict too, because they must not travel again.
-    const isSound = signed !== null && !hasStop(assessment) && (verdict.colour !== 'red' || verdict.name === 'used');
     replace(
-        place, showVerdict(verdict, comparisons(result), rescan, report, contacts, receiptHint(result)),
+        place,
+        showVerdict(
+            verdict, comparisons(result), rescan, advice, report, contacts(result, verdict), receiptHint(result)),
         isAmended ? form : null, changeLists(changes, stated?.['revision'] ?? 1, known),
-        list && h('section', {class: 'card'}, h('h2', {class: 'sr'}, translate('concerns')), list),
-        uncheckedLine(assessment), vouchingNotes(isSound, result['vouched_by'], result['receipt_vouched_by']),
-        recordButton(ledger, result), isAmended ? null : form, signed, recordList(result) ?? history);
+        await findings(ledger, assessment, verdict, known),
+        vouchingNotes(false, result['vouched_by'], result['receipt_vouched_by']), recordButton(ledger, result),
+        isAmended ? null : form, signed, recordList(result) ?? history);
   };
   await draw(copy);
 }

@@ -41,12 +41,15 @@ export function openSignedValue({event, chainId}: QrPayload, seed: string): Fiel
 
 /// Renders what a printed certificate must show. `note` says why its value is missing.
 function checklist(fields: Fields, known: Map<string, string>, note?: Child): HTMLElement {
-  const details = printedDetails(fields, known);
+  const lines = (fields['hs'] ?? []) as Fields[];
+  // The amounts of a single line of goods are the totals.
+  const details =
+      printedDetails(lines.length === 1 ? {...fields, hs: [], only_hs: String(lines[0]?.['hs'])} : fields, known);
   const revision = Number(fields['revision']);
   return h(
       'section', {}, note ?? (fields['usd'] ? null : h('p', {class: 'warning'}, translate('code_value_absent'))),
-      h('h2', {}, translate('seal_title')), h('p', {}, translate('seal_text', {who: details['exporter']?.text ?? ''})),
-      revision ? h('p', {}, h('b', {}, translate('copy_revision', {revision}))) : null, detailList(details),
+      h('h2', {}, translate('seal_title')),
+      revision > 1 ? h('p', {}, h('b', {}, translate('copy_revision', {revision}))) : null, detailList(details),
       h('small', {}, translate('scan_limits')));
 }
 

@@ -3,6 +3,7 @@
 import {Cell, Row} from '../api/ledger';
 import {Schema, VerdictWords} from '../proof/wire';
 import {Child, h} from '../ui/dom';
+import {icon} from '../ui/icons';
 import {day, moment, translate, translateSchemaText} from '../words/words';
 
 export interface Verdict extends Omit<VerdictWords, 'crosses'> {
@@ -77,9 +78,10 @@ export function contactLine(row: Row<'check'>, role: 'issuer'|'call'): HTMLEleme
 export function showVerdict(verdict: Verdict, ...more: Child[]): HTMLElement {
   const filled = (text: string) =>
       translateSchemaText(text).replace('{who}', verdict.who).replace('{day}', verdict.day);
+  const mark = verdict.colour === 'red' ? icon('stop') : verdict.colour === 'amber' ? icon('warn') : null;
   return h(
       'div', {class: `verdict ${verdict.colour}`, role: verdict.colour === 'red' ? 'alert' : 'status'},
-      h('strong', {}, translateSchemaText(verdict.title)), h('p', {}, filled(verdict.text)),
-      h('p', {class: 'order'}, filled(verdict.order)), more,
+      h('strong', {}, mark, translateSchemaText(verdict.title)), h('p', {class: 'order'}, filled(verdict.order)),
+      h('p', {}, filled(verdict.text)), more,
       verdict.asOf ? h('p', {}, h('small', {}, translate('as_of', {time: moment(verdict.asOf)}))) : null);
 }

@@ -74,17 +74,17 @@ function languageSelector(): HTMLElement {
 /// The participant that operates the node. It is kept, so that not every page requests it.
 let operator: Row<'participants'>|undefined;
 
-/// Names the node's operator in `place`. Throws Refusal.
-async function showOperator(ledger: Ledger, place: HTMLElement): Promise<void> {
+/// Names the node's operator in the footer's `sentence` and the header's `label`. Throws Refusal.
+async function showOperator(ledger: Ledger, sentence: HTMLElement, label: HTMLElement): Promise<void> {
   const code = ledger.status.participant;
   if (operator?.['code'] !== code) [operator] = await ledger.query('participants', {code});
-  if (operator) replace(place, translate('operated_by', {who: participantName(code, String(operator['name']))}));
+  if (!operator) return;
+  const who = participantName(code, String(operator['name']));
+  replace(sentence, translate('operated_by', {who}));
+  replace(label, who);
 }
 
-function footer(ledger: Ledger): HTMLElement {
-  const operatedBy = h('span');
-  // The footer is complete enough without the name, and the page itself reports a node that does not respond.
-  showOperator(ledger, operatedBy).catch(() => undefined);
+function footer(ledger: Ledger, operatedBy: HTMLElement): HTMLElement {
   return h(
       'footer', {class: 'foot noprint'},
       h('div', {class: 'wrap row'}, h('p', {}, operatedBy, ' ', translate('times_utc')),
@@ -98,6 +98,9 @@ export function addFrame(
     ledger: Ledger, page: HTMLElement,
     {navigation, here, account, search}: {navigation: Navigation, here: string, account: Child, search?: Child}): void {
   if (!page.isConnected) return;  // the user has navigated elsewhere
+  const [operatedBy, government] = [h('span'), h('small', {class: 'government'})];
+  // The frame is complete enough without the name, and the page itself reports a node that does not respond.
+  showOperator(ledger, operatedBy, government).catch(() => undefined);
   const toggle = () => opener.setAttribute('aria-expanded', String(frame.classList.toggle('open')));
   const opener: HTMLElement =
       h('button', {type: 'button', class: 'phone end', 'aria-expanded': 'false', click: toggle}, icon('menu'),
@@ -110,12 +113,12 @@ export function addFrame(
         h('button', {type: 'button', class: 'sr', click: () => page.focus()}, translate('skip')),
         h('div', {class: 'top'},
           h('div', {class: 'wrap row'}, h('a', {href: '/', class: 'logo'}, icon('logo'), product),
-            h('small', {class: 'desktop'}, ledger.status.network_name), opener,
+            h('small', {class: 'desktop'}, ledger.status.network_name), government, opener,
             h('div', {class: 'account row end'}, languageSelector(), account))),
         h('nav', {class: 'nav', 'aria-label': translate('menu')}, h('div', {class: 'wrap row'}, links, search)),
         banners(ledger));
   document.querySelector('header.frame')?.remove();
   document.querySelector('.foot')?.remove();
   document.body.prepend(frame);
-  page.after(footer(ledger));
+  page.after(footer(ledger, operatedBy));
 }

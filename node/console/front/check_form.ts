@@ -17,9 +17,9 @@ export function scannedCode(): ScannedCode {
   return {number: certificateId(number).number ?? number.trim(), ...copy, seed};
 }
 
-/// Renders the check form, and runs the check at once if a QR code was scanned. The form works before the node has
-/// responded, and shows the offline result in the meantime.
-export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode): HTMLElement {
+/// Renders the check form, or only the result if a QR code was scanned. It works before the node has responded, and
+/// shows the offline result in the meantime. Calls `onCheck` whenever it starts to check a number.
+export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode, onCheck: () => void): HTMLElement {
   // Only verdicts need these translations, so the form does not wait for them.
   const verdictWords = loadTranslations('schema');
   const input = h('input', {
@@ -49,6 +49,7 @@ export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode): HTMLE
   const check = async(): Promise<void> => {
     const {meant, number = meant && await ifRecorded(meant)} = certificateId(input.value);
     if (!number) return replace(verdict, notANumber(meant));
+    onCheck();
     const code = number === scanned.number ? scanned : {number, envelope: '', seed: ''};
     const cache = loadOfflineCache();
     replace(verdict, h('p', {class: 'soft'}, translate('asking')));
@@ -72,21 +73,17 @@ export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode): HTMLE
           offline ? checkQrCodeOffline(cache, code) : null);
     }
   };
-  const scannedNumber = h('p', {}, h('bdi', {}, scanned.number));
   const submit = (event: Event) => {
     event.preventDefault();
-    // The verdict now concerns the typed number, and belongs below the form.
-    scannedNumber.remove();
-    if (form.nextSibling !== verdict) form.after(verdict);
     void check();
   };
-  const form: HTMLElement =
+  const form =
       h('form', {class: 'check', submit}, h('label', {'for': 'number'}, translate('check_label')),
         h('div', {class: 'row'}, input, h('button', {type: 'submit', class: 'primary'}, translate('check'))));
-  const title = translate('check_title');
+  const isScan = scanned.number && (scanned.envelope || scanned.revision);
   if (scanned.number) void check();
   return h(
-      'section', {class: 'card pad stack'},
-      scanned.number ? [h('div', {}, h('h1', {}, title), scannedNumber), verdict, form] :
-                       [h('h2', {}, title), form, verdict, h('p', {class: 'soft'}, translate('check_scan'))]);
+      'section', {class: 'card pad stack'}, h('h2', {}, translate('check_title')),
+      isScan ? h('b', {}, h('bdi', {}, scanned.number)) : form, verdict,
+      h('p', {class: 'soft'}, translate('check_scan')));
 }

@@ -11,17 +11,23 @@ import {overview} from './overview';
 export async function showFront(
     opening: Promise<Ledger>, page: HTMLElement, head: (ledger: Ledger) => void = () => {}): Promise<void> {
   const scanned = scannedCode();
-  // A visitor who scanned a QR code wants the verdict, which an introduction would push off a phone's screen.
-  const introduction = scanned.number ?
-      null :
+  const introduction =
       h('div', {class: 'intro stack'}, h('h1', {}, translate('front_title')), h('p', {}, translate('front_lead')));
+  const hero = h('div', {class: 'hero'}, introduction);
   const below = h('div', {class: 'stack'});
-  replace(page, h('div', {class: 'hero'}, introduction, checkCard(opening, scanned)), below);
+  replace(page, hero, below);
+  // The rest of the page would distract from a verdict, or push it off a phone's screen.
+  const showOnlyCheck = () => {
+    hero.classList.add('scan');
+    introduction.replaceWith(h('h1', {class: 'sr'}, translate('check_title')));
+    below.remove();
+  };
+  if (scanned.number) showOnlyCheck();
+  hero.append(checkCard(opening, scanned, showOnlyCheck));
   const ledger = await opening.catch((error: Error) => {
-    // After a scan, the check form already reports this error.
-    if (!scanned.number) replace(below, h('p', {class: 'warning', role: 'status'}, error.message));
+    replace(below, h('p', {class: 'warning', role: 'status'}, error.message));
   });
   if (!ledger) return;
   head(ledger);
-  replace(below, await overview(ledger));
+  if (below.isConnected) replace(below, await overview(ledger));
 }

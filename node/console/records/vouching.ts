@@ -16,15 +16,15 @@ const sentences: Partial<Record<string, TextKey>> = {
 export const isOneSided = (voucher: Cell) => voucher === 'importer_only' || voucher === 'exporter_only';
 
 /// Renders a sentence for each voucher, such as "importer_only". A one-sided voucher is highlighted. The other
-/// sentences reassure the reader, so they appear only if the certificate `isSound`.
-export function vouchingNotes(isSound: boolean, ...vouchers: Cell[]): HTMLElement {
+/// sentences reassure the reader, so they appear only if the page `reassures`.
+export function vouchingNotes(reassures: boolean, ...vouchers: Cell[]): HTMLElement {
   const texts = (oneSided: boolean) => vouchers.filter((voucher) => isOneSided(voucher) === oneSided)
                                            .flatMap((voucher) => sentences[String(voucher)] ?? [])
                                            .map((text) => translate(text))
                                            .join(' ');
   const paragraph = (style: string, text: string) => text ? h('p', {class: style}, text) : null;
   return h(
-      'div', {id: 'vouching'}, paragraph('warning', texts(true)), isSound ? paragraph('soft', texts(false)) : null);
+      'div', {id: 'vouching'}, paragraph('warning', texts(true)), reassures ? paragraph('soft', texts(false)) : null);
 }
 
 /// Returns "Confidential: known to Botswana and India" for a ConfidentialValue, given the names of the certificate's

@@ -2,7 +2,7 @@
 import {ColumnName, Ledger, Row} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {prove} from '../api/proofs';
-import {loadCheck} from '../checking/border_check';
+import {isPartialCheck, loadCheck} from '../checking/border_check';
 import {isReceipt, openSignedValue, signedValues, verifyPayload} from '../checking/qr_check';
 import {QrPayload} from '../checking/qr_payload';
 import {chipsIfAny} from '../concerns/chips';
@@ -66,7 +66,8 @@ function notes(checked: Row<'check'>): TextKey[] {
 
 /// Renders the verdict on a receipt that stands. The code's name, if it has one, must have been verified.
 function confirmation(
-    checked: Row<'check'>, assessment: Assessment, code: ReceiptCode, countries: Map<string, string>): HTMLElement {
+    ledger: Ledger, checked: Row<'check'>, assessment: Assessment, code: ReceiptCode,
+    countries: Map<string, string>): HTMLElement {
   const doubts = reservations(checked, assessment);
   const name = code.importer?.name;
   const weight = (column: ColumnName<'check'>) => checked[column] === undefined ? '' : carats(checked[column]);
@@ -82,8 +83,9 @@ function confirmation(
   ]);
   const unnamed: TextKey = code.token || code.envelope ? 'receipt_name_unregistered' : 'receipt_name_needs_code';
   const title = doubts.length > 0 ? 'receipt_with_reservations' : name ? 'receipt_confirmed' : 'receipt_unnamed';
+  const best = isPartialCheck(ledger, assessment) ? 'grey' : 'green';
   return verdictBox(
-      title === 'receipt_confirmed' ? 'green' : 'amber', title,
+      title === 'receipt_confirmed' ? best : 'amber', title,
       [...doubts, name ? 'receipt_name_verified' : unnamed, ...notes(checked)],
       // The concerns' full texts tell an officer what to do with the goods, so a bank sees only their titles.
       chipsIfAny(assessment), details, h('p', {class: 'order'}, translate('receipt_compare')),
@@ -111,7 +113,7 @@ export async function verifyReceipt(ledger: Ledger, code: ReceiptCode): Promise<
     return rejection('receipt_name_wrong', 'receipt_name_wrong_text');
   const countries = await localizedNames(ledger);
   return [
-    confirmation(checked, assessment, code, countries),
+    confirmation(ledger, checked, assessment, code, countries),
     payload && !checked['receipt_outdated'] ?
         h('div', {class: 'card pad'}, signedValues(payload, code.seed, countries),
           checked['supplement_date'] ? h('p', {}, translate('receipt_first_delivery')) : null) :

@@ -63,20 +63,17 @@ test('the contact in the node’s settings appears as text', async () => {
   assert.ok((await textOf('#operator')).endsWith(contact));
 });
 
-test('after a scan, a phone shows the verdict first', async () => {
+test('a typed number leaves only the form and its verdict on the page', async () => {
   await browser.setWidth(360);
-  await open(`/#${number}`, '.verdict');
-  await browser.find('#totals');
-  const top = (selector) =>
-      browser.run('return document.querySelector(arguments[0]).getBoundingClientRect().top', selector);
-  assert.ok(await top('.verdict') < 220);
-  assert.ok(await top('.verdict') < await top('#number'));
+  await open('/', '#totals');
+  await browser.enter('#number', number);
+  await browser.find('.verdict.green');
+  assert.doesNotMatch(await browser.text(), /The shared record|Validators|Measures in force|1,500/);
+  assert.ok(await browser.run('return document.querySelector(".verdict").getBoundingClientRect().top < 220'));
   assert.ok(await browser.run('return document.documentElement.scrollWidth <= innerWidth'));
-  // The verdict on a typed number appears below the form, where the visitor is looking.
   await browser.enter('#number', 'BW-0006999');
   await browser.see('NEVER ISSUED');
-  assert.ok(await top('.verdict') > await top('#number'));
-  assert.ok(!(await textOf('.hero')).includes(number), 'the scanned number must not head another verdict');
+  assert.ok(!(await textOf('.hero')).includes(number), 'the earlier number must not head another verdict');
 });
 
 test('the audit page computes the fingerprint, and its command passes', async () => {

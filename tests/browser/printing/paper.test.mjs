@@ -49,7 +49,7 @@ async function assertPrintsCopy() {
 async function assertScanAgrees({details, pages, scan}) {
   await browser.setWidth(360);
   await browser.go(`http://${nodes.IN}/${new URL(scan()).hash}`);
-  await browser.see('Compare the printed certificate with the details below');
+  await browser.see('Compare the paper with this list');
   assert.deepEqual(await detailsIn('.signed'), details);
   assert.equal(await browser.run('return document.querySelectorAll(".signed tr").length'), details.length);
   const printed = pages.join().replace(/\s/g, '');
