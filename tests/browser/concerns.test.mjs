@@ -64,7 +64,7 @@ function assertShown({code, level, also = [], number}, {concerns, text}, shownLe
 
 const notCertificates = {
   lot: 'A lot of opening stock is not a certificate.',
-  chain: 'Only the chain of custody reads licences and notes.',
+  chain: 'Only the chain of custody lists licences and notes.',
 };
 const notArriving = {
   ...notCertificates,
@@ -336,10 +336,10 @@ test('the queue, the batch and the review of shipments', async () => {
 
 test('the importing trader’s lists and pages', async () => {
   await signIn('EC', 'trader-EC-TRADER-01');
-  const some = casesExcept({
-                 ...notCertificates,
-                 trader_message: 'Only the office’s own officers see messages as concerns.'
-               }).filter((one) => exporterOf(one) !== 'EC');  // that trader exports the re-exports
+  const reasons = {...notCertificates, trader_message: 'Only the office’s own officers see messages as concerns.'};
+  const some = casesExcept(reasons)
+                   .filter((one) => exporterOf(one) !== 'EC')  // that trader exports the re-exports
+                   .map((one) => one.hidden_from_traders ? {number: one.number} : one);
   await open('/my?all=received', '#received');
   for (const one of some) assertShown(one, await shownIn('main tbody tr', one.number));
   const {text: stops} = await shownIn('#stopped');
@@ -369,9 +369,11 @@ test('a visitor and a bank see the concerns that the node makes public', async (
   // This loads the public page's own small script, which must request the texts.
   await browser.go(`http://${node}/#${numberWith('duplicate_reported')}`);
   await browser.see('Stop\nDuplicate reported');
-  for (const {number} of casesExcept(notCertificates)) {
+  for (const {number, visitor} of casesExcept(notCertificates)) {
     await open(`/#${number}`, '.verdict small');
     assert.deepEqual((await shownIn('.hero')).concerns, await publicConcerns(number), number);
+    assert.equal(await count('.verdict.green'), 0, number);
+    if (visitor) assert.equal(await count('.verdict.red'), 1, number);
   }
 });
 

@@ -14,7 +14,9 @@ import re
 import subprocess
 import sys
 import urllib.request
+from collections.abc import Iterator
 from functools import cache
+from typing import Any
 
 from histories import TABLE, Network
 
@@ -24,6 +26,12 @@ PUBLIC = set(
     "contested presented_twice duplicate_reported duplicate_answered seized lost refused expired trade_barred held "
     "disputed short_delivery corrected expired_in_transit".split()
 )
+# How the command line names the groups of facts that a file cannot show.
+UNEXAMINED_WORDS = {
+    "comparisons": "experts' comparisons",
+    "indirect_restrictions": "proposed measures",
+    "mine_records": "the licences and areas",
+}
 GOODS = ["--carats", "1.00", "--usd", "100", "--parcels", "1", "--hs", "710231:1.00:100"]
 REEXPORT = {
     **TABLE["defaults"]["cert.issue"],
@@ -133,6 +141,7 @@ class Surfaces:
 
     def traders_check(self, case):
         require("message" not in case, "the message is the trader's own")
+        require("hidden_from_traders" not in case, "a trader may not read this")
         require(not case["number"].startswith("EC-") or "source" in case, "the source's details are another's")
         return self._network.as_trader(f"/v1/check?number={self._certificate(case)}")
 
@@ -232,10 +241,17 @@ def has_warning(output):
     return any(found["level"] != "note" for found in concerns_in(output))
 
 
+def is_beyond(name: str, case: dict[str, Any]) -> bool:
+    """Returns true if the surface reads a file that cannot show the case's concern, and so must state that limit."""
+    group = case.get("not_examined")
+    return group is not None and (name == "verify" or (name == "evidence_file" and group != "mine_records"))
+
+
 def ask(surfaces, name, case):
     """Returns the surface's output, or None if the cell is not applicable."""
     try:
-        require(case["stage"] != "chain" or name in CHAINS, "only a chain of custody shows licences and notes")
+        require(case["stage"] != "chain" or name in CHAINS, "only a chain of custody lists licences and notes")
+        require(case["code"] != "search_limit" or name not in CHAINS, "a chain of custody examines every mine")
         return getattr(surfaces, name)(case)
     except NotApplicable:
         return None
@@ -265,11 +281,62 @@ def disagreements(network, cases, names=SURFACES):
                 continue
             if case["code"] is None or case.get("has_ended"):
                 is_right = not has_warning(output)
+            elif is_beyond(name, case):
+                is_right = bool(re.search("Not examined: .*" + UNEXAMINED_WORDS[case["not_examined"]], output))
+                is_right &= not has_warning(output)
             else:
                 is_right = shows(output, next(one for one in concerns if one["code"] == case["code"]))
                 is_right &= case["level"] == "note" or not REASSURING.search(str(output))
             if not is_right:
                 yield f"{name} disagrees about {case['number']} ({case['code']}):\n{output}"
+
+
+def differences_from_evidence(network: Network) -> Iterator[str]:
+    """Yields a line for each stop or check that only one of the check and the evidence file names, unless the other
+    states that it did not examine such facts."""
+    file = network.home / "evidence"
+    for case in network.cases:
+        if case["stage"] == "lot" or "message" in case:
+            continue
+        network.run("prove", "--custody", case["number"], "--out", file)
+        evidence = json.loads(network.run("--json", "verify", file).stdout)
+        check = Surfaces(network).public_check(case)
+        in_file, in_check = (
+            {concern["code"] for concern in one["concerns"] if concern["level"] != "note"} for one in (evidence, check)
+        )
+        if case.get("not_examined") in evidence["not_examined"]:
+            in_check.discard(case["code"])
+        if in_file != in_check:
+            yield f"the evidence file of {case['number']} has {in_file}, but its check has {in_check}"
+
+
+def check_findings_leave_no_trace(network: Network) -> None:
+    """A note and a confirmed comparison must change nothing that a visitor or the trader gets, which is never green."""
+    case = next(one for one in network.cases if one["code"] is None and one["stage"] == "under_way")
+    number, surfaces = case["number"], Surfaces(network)
+
+    def responses() -> list[Any]:
+        checks = [surfaces.visitors_check(case), surfaces.traders_check(case)]
+        assert all((one["rows"][0]["headline"], one["rows"][0]["colour"]) == ("genuine", "grey") for one in checks)
+        shown = [
+            network.run(*command, number, "--read-as", "EC/EC-TRADER-01").stdout
+            for command in (["check", "--revision", "1"], ["show"])
+        ]
+        assert not REASSURING.search(str(shown)), shown
+        listed = network.as_trader(f"/v1/concerns?number={number}")
+        return [{**response, "height": None} for response in (*checks, listed)] + shown
+
+    before = responses()
+    findings = [
+        {**event, "number": number}
+        for one in network.cases
+        for event in one["steps"]
+        if event["action"] in ("cert.note", "footprint.compare", "footprint.confirm")
+    ]
+    network.run("import", network.write_events("findings", findings))
+    found = {concern["code"] for concern in concerns_at_node(network, case)}
+    assert found == {"note_attached", "footprint_differs", "footprint_matches"}, found
+    assert responses() == before, (responses(), before)
 
 
 def check_visitor_learns_nothing_new(network):
@@ -278,19 +345,22 @@ def check_visitor_learns_nothing_new(network):
         if case["stage"] == "lot":
             continue
         response = Surfaces(network).visitors_check({"number": case["number"], "stage": case["stage"], "code": None})
-        assert all(one.get("withheld") and one["code"] in PUBLIC for one in response["concerns"]), response
+        visible = PUBLIC | {case.get("visitor")}
+        assert all(one.get("withheld") and one["code"] in visible for one in response["concerns"]), response
         assert response["unchecked"] == ["incidents", "restrictions", "trader_reports", "sources"], response
-        if PUBLIC.isdisjoint([case["code"], *case.get("also", [])]) and response["rows"][0]["state"] in (
-            "issued",
-            "shipped",
-        ):
-            assert response["rows"][0]["title"] == "GENUINE", response
+        row = response["rows"][0]
+        assert row["colour"] != "green", response
+        if "visitor" in case:
+            assert [one["code"] for one in response["concerns"]] == [case["visitor"]], response
+            assert (row["verdict"], row["headline"], row["colour"]) == (case["visitor"], case["visitor"], "red"), row
+        elif PUBLIC.isdisjoint([case["code"], *case.get("also", [])]) and row["state"] in ("issued", "shipped"):
+            assert row["title"] == "GENUINE", response
 
 
 def check_trader_sees_concerns_of_sources(network: Network) -> None:
     """The importing trader may not read the sources, so the commands must ask the node about them."""
     for case in network.cases:
-        if case["code"] != "origin_missing" and "source" not in case:
+        if (case["code"] != "origin_missing" and "source" not in case) or "hidden_from_traders" in case:
             continue
         for command in (["check", "--revision", "1"], ["show"]):
             text = network.run(*command, case["number"], "--read-as", "IN/IN-TRADER-01").stdout
@@ -316,6 +386,7 @@ def main(run_commands, broken_cli, home, name=None):
     network = InProcessNetwork(run_commands, home, name)
     network.cause_concerns()
     problems = list(disagreements(network, network.cases))
+    problems += differences_from_evidence(network)
     check_visitor_learns_nothing_new(network)
     check_trader_sees_concerns_of_sources(network)
     if not name:
@@ -329,6 +400,8 @@ def main(run_commands, broken_cli, home, name=None):
     ended = [{**case, "has_ended": True} for case in network.cases if case["code"] and "stays" not in case]
     # Ending a concern can move the goods on, so that no event is left to try.
     problems += disagreements(network, ended, ["public_check", "show", "verify", "trace", "task_list", "stock"])
+    if not name:
+        check_findings_leave_no_trace(network)
     network.close()
     if problems:
         sys.exit("\n\n".join(problems) + f"\n\n{len(problems)} cells disagree")

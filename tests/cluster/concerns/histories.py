@@ -8,8 +8,10 @@ import json
 import subprocess
 import sys
 import tomllib
+from collections.abc import Iterator
 from itertools import groupby
 from pathlib import Path
+from typing import Any
 
 TESTS = Path(__file__).resolve().parents[2]
 sys.dont_write_bytecode = True
@@ -19,6 +21,16 @@ from office_request import office_request
 TABLE = json.loads((TESTS / "data/concerns.json").read_text(encoding="utf-8"))
 # The time of the `later` events. Certificates that are valid for one day have expired by then.
 LATER = "2027-01-07T09:00:00Z"
+
+
+def repeated(entries: list[dict[str, Any]]) -> Iterator[dict[str, Any]]:
+    """Yields the events or sources, each as often as its `times` states."""
+    for entry in entries:
+        fields = {name: value for name, value in entry.items() if name != "times"}
+        if "sources" in fields:
+            fields["sources"] = list(repeated(fields["sources"]))
+        for count in range(entry.get("times", 1)):
+            yield json.loads(json.dumps(fields).replace("#", str(count + 1)))
 
 
 class Network:
@@ -54,7 +66,7 @@ class Network:
         return file
 
     def play(self, phase):
-        events = [event for case in self.cases for event in case.get(phase, [])]
+        events = [event for case in self.cases for event in repeated(case.get(phase, []))]
         # An import does not correct an acknowledgement.
         reports = [event for event in events if phase != "steps" and event["action"] == "receipt.acknowledge"]
         for event in reports:
