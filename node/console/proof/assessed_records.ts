@@ -35,6 +35,9 @@ export function concernOfEvent(code: string, level: ProvenConcern['level'], line
 /// because a large file without related records would otherwise create a stack trace for each of its certificates.
 export const unavailable = new Error('the file lacks a record that the assessment reads');
 
+/// The most lost certificates that are read for one replacement.
+export const lostCertificatesMax = 10;
+
 /// The work that the assessment may do for each record of a file, so that no forged file keeps the browser busy.
 const workPerRecord = 128;
 const workOfEmptyFile = 256 * workPerRecord;
@@ -65,6 +68,7 @@ const shapes = {
   'key': v1.KeyRecord,
   'added-origins': v1.AddedOriginsRecord,
   'incident': v1.IncidentRecord,
+  'notes': v1.NotesRecord,
   'network': select(v1.NetworkRecord, ['rules', 'parameterChanges'], {parameters}),
   'clock': v1.ClockRecord,
   'participant': select(v1.ParticipantRecord, ['admittedMs', 'withdrawnMs', 'successor', 'past']),

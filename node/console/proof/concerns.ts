@@ -3,9 +3,11 @@
 import {SealCondition} from 'generated/enums';
 import {Since} from 'generated/rules';
 
-import {AssessedRecords, concern, concernOfEvent, isCertificateId, isChecked, isConfirmed, isInUse, isUnderWay, isUnshipped, originsOf, ProvenConcern, unavailable} from './assessed_records';
+import {AssessedRecords, concern, concernOfEvent, isCertificateId, isChecked, isConfirmed, isInUse, isUnderWay, isUnshipped, lostCertificatesMax, originsOf, ProvenConcern, unavailable} from './assessed_records';
+import {findAttachedNotes} from './attached_notes';
 import {Corrections} from './corrections';
 import {amountOf} from './decode';
+import {findInLicence, minesBehind} from './mines';
 import {Message} from './reader';
 import {Restrictions} from './restrictions';
 import {dayMs} from './wire';
@@ -14,14 +16,16 @@ import {dayMs} from './wire';
 export interface ProvenAssessment {
   concerns: ProvenConcern[];  ///< worst first
   unchecked: string[];        ///< the groups of facts for which the file lacks records
+  not_examined: string[];     ///< those of `unexaminedFacts` that the search left out
 }
+
+/// The groups of facts that can be beyond a file, in the order in which they are listed. They change no verdict.
+export const unexaminedFacts = ['notes', 'comparisons', 'indirect_restrictions', 'mine_records', 'earlier_shipments'];
 
 const levels = ['stop', 'check', 'note'];
 const wholeBasisPoints = 10_000n;
 /// An omitted date is taken from UTC, which can differ this much from a stated local date.
 const timeZoneDays = 1;
-/// The most lost certificates that are read for one replacement.
-const lostCertificatesMax = 10;
 /// A re-export does not inherit these concerns. It has those about its origins itself, and drew no frozen carats.
 const concernsOfNewDraws = ['measure', 'stock_embargoed', 'carats_frozen'];
 
@@ -135,8 +139,12 @@ type AssessedKind = 'certificate'|'lot'|'licence'|'trade-note';
 class Search {
   private readonly found: ProvenConcern[] = [];
   private readonly unchecked = new Set<string>();
+  private readonly unexamined = new Set<string>();
 
-  constructor(private readonly records: AssessedRecords, private readonly nowMs: number) {}
+  /// `listedKeys` are the state keys of the records whose concerns a chain lists separately.
+  constructor(
+      private readonly records: AssessedRecords, private readonly nowMs: number,
+      private readonly listedKeys = new Set<string>()) {}
 
   assess(kind: AssessedKind, id: string): ProvenAssessment {
     const isRead =
@@ -145,6 +153,7 @@ class Search {
     return {
       concerns: this.found.sort((one, other) => levels.indexOf(one.level) - levels.indexOf(other.level)),
       unchecked: [...this.unchecked],
+      not_examined: unexaminedFacts.filter((facts) => this.unexamined.has(facts)),
     };
   }
 
@@ -156,6 +165,7 @@ class Search {
       for (const source of new Set((certificate['sources'] as Message[]).map(({number}) => number)))
         this.attempt('sources', () => this.inherit(source));
     });
+    this.unexamined.add('mine_records');
     return this.assess('certificate', id);
   }
 
@@ -164,7 +174,8 @@ class Search {
     const search = new Search(this.records, this.nowMs);
     const imported = isCertificateId(source) && this.records.find('certificate', source);
     const lot = !imported && this.records.find('lot', source);
-    if (imported) search.certificate(imported, {followsSources: false});
+    if (imported) search.goods(imported, {followsSources: false});
+    if (imported && imported['sources'].length > 0) this.unexamined.add('earlier_shipments');
     if (lot) search.lot(lot);
     if (search.unchecked.size > 0) this.unchecked.add('sources');
     for (const one of search.found)
@@ -172,14 +183,14 @@ class Search {
         this.found.push({...one, level: 'check', source});
   }
 
-  /// Runs `read`. Returns false, and notes that `facts` were not checked, if a record that it needs is unavailable.
-  private attempt(facts: string, read: () => void): boolean {
+  /// Runs `read`. Returns false, and adds `facts` to `omitted`, if a record that it needs is unavailable.
+  private attempt(facts: string, read: () => void, omitted = this.unchecked): boolean {
     try {
       read();
       return true;
     } catch (error) {
       if (error !== unavailable) throw error;
-      this.unchecked.add(facts);
+      omitted.add(facts);
       return false;
     }
   }
@@ -215,15 +226,21 @@ class Search {
   }
 
   private licence(licence: Message): void {
-    const {id, participant, area, revokedMs, cause, cancelled} = licence;
+    const {participant, area} = licence;
     this.mineRecord(licence);
-    if (cancelled) this.found.push(concern('licence_cancelled', 'check', participant, 0, {participant, licence: id}));
-    if (revokedMs !== 0)
-      this.found.push(concern('licence_revoked', 'check', participant, revokedMs, {participant, licence: id, cause}));
+    findInLicence(licence, this.found);
     this.attempt('restrictions', () => this.restrictions().ofAreas(participant, [area]));
   }
 
-  private certificate(certificate: Message, {followsSources = true} = {}): void {
+  private certificate(certificate: Message): void {
+    this.goods(certificate);
+    // The files of earlier releases have no notes, and keep their verdicts.
+    this.attempt('notes', () => findAttachedNotes(this.records, certificate, this.found), this.unexamined);
+    this.unexamined.add('comparisons').add('indirect_restrictions');
+  }
+
+  /// Finds all concerns of a certificate except its notes, which no re-export inherits.
+  private goods(certificate: Message, {followsSources = true} = {}): void {
     findInRecord(certificate, this.nowMs, this.found);
     if (certificate['secondPapers'] > 0 && !this.attempt('incidents', () => this.duplicateReports(certificate)))
       this.found.push(concern('duplicate_unverified', 'check'));
@@ -237,11 +254,18 @@ class Search {
         certificate['state'] !== 'replaced' && (certificate['lastCorrection'] || certificate['replacesCorrected']);
     const findMeasures = () => this.restrictions()[isRestricted ? 'ofCertificate' : 'ofBarredDay'](certificate);
     if ((isRestricted || mayAdmit) && this.attempt('restrictions', findMeasures))
-      this.attempt('sources', () => this.restrictions().ofMines(certificate, isRestricted));
+      this.attempt('sources', () => this.mines(certificate, isRestricted));
     if (certificate['acknowledgement'] && certificate['state'] !== 'replaced')
       this.attempt('trader_reports', () => this.acknowledgement(certificate));
     if (isRestricted && certificate['sources'].length > 0) this.unlistedOrigins(certificate, followsSources);
     if (isRestricted && followsSources) this.attempt('sources', () => this.laterSource(certificate));
+  }
+
+  private mines(certificate: Message, isRestricted: boolean): void {
+    const mines = minesBehind(this.records, certificate);
+    for (const id of new Set(mines.map(({licence}) => licence)))
+      if (!this.listedKeys.has(`licence/${id}`)) findInLicence(this.records.require('licence', id), this.found);
+    this.restrictions().ofMines(certificate, mines, isRestricted);
   }
 
   private laterSource({shipDay, sources}: Message): void {
@@ -399,9 +423,10 @@ export function assessCertificate(ledger: ProvenLedger, id: string): ProvenAsses
 export function assessChain(ledger: ProvenLedger, keys: string[]): Map<string, ProvenAssessment> {
   const idOf = (key = '') => key.slice(key.indexOf('/') + 1);
   const [records, nowMs] = recordsAndTime(ledger, idOf(keys[0]));
+  const listedKeys = new Set(keys);
   return new Map(keys.map((key) => {
     const kind = key.slice(0, key.indexOf('/')) as AssessedKind;
     const isGoods = kind === 'certificate' || kind === 'lot';
-    return [isGoods ? idOf(key) : key, new Search(records, nowMs).assess(kind, idOf(key))];
+    return [isGoods ? idOf(key) : key, new Search(records, nowMs, listedKeys).assess(kind, idOf(key))];
   }));
 }

@@ -1,7 +1,7 @@
 // Follows a certificate's export note back to the mines, in the proven records of a file.
 import {Basis} from 'generated/enums';
 
-import type {AssessedRecords} from './assessed_records';
+import {AssessedRecords, concern, ProvenConcern} from './assessed_records';
 import type {Message} from './reader';
 
 /// The most replaced certificates that are searched for an export note.
@@ -10,6 +10,7 @@ const replacementsMax = 100;
 /// A production note, with the area of its licence or ''.
 export interface MinedGoods {
   note: string;
+  licence: string;
   minedDay: number;
   notedMs: number;
   area: string;
@@ -24,6 +25,12 @@ export function isSameArea(participant: string, one: string, other: string): boo
 export function areaCode(participant: string, name: string): string {
   const code = name.replace(/[a-z]/g, (letter) => letter.toUpperCase()).trim().replace(/ /g, '-');
   return code.startsWith(`${participant}-`) ? code : `${participant}-${code}`;
+}
+
+export function findInLicence({id, participant, revokedMs, cause, cancelled}: Message, found: ProvenConcern[]): void {
+  if (cancelled) found.push(concern('licence_cancelled', 'check', participant, 0, {participant, licence: id}));
+  if (revokedMs !== 0)
+    found.push(concern('licence_revoked', 'check', participant, revokedMs, {participant, licence: id, cause}));
 }
 
 /// Returns the production notes of a certificate's goods, breadth first. May throw `unavailable`.
@@ -41,7 +48,8 @@ export function minesBehind(records: AssessedRecords, {basis, number, replaces}:
   for (const note of notes) {
     const {kind, licence, minedDay, notedMs, sources} = records.require('trade-note', note);
     for (const source of sources) notes.add(source.note);
-    if (kind !== 'purchase') mines.push({note, minedDay, notedMs, area: records.require('licence', licence)['area']});
+    if (kind !== 'purchase')
+      mines.push({note, licence, minedDay, notedMs, area: records.require('licence', licence)['area']});
   }
   return mines;
 }

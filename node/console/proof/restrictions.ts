@@ -5,7 +5,7 @@ import {Basis, MeasureKind} from 'generated/enums';
 import {Since} from 'generated/rules';
 
 import {AssessedRecords, concern, isChecked, isConfirmed, isUnshipped, originNames, Origins, originsOf, ProvenConcern, unavailable, usedCenticarats} from './assessed_records';
-import {isSameArea, MinedGoods, minesBehind} from './mines';
+import {isSameArea, MinedGoods} from './mines';
 import {Message} from './reader';
 import {dayMs} from './wire';
 
@@ -60,8 +60,7 @@ export class Restrictions {
 
   /// Compares a certificate with the mines behind its export note. Call it after ofCertificate().
   /// Current closures count only if `isRestricted`.
-  ofMines(certificate: Message, isRestricted: boolean): void {
-    const mines = minesBehind(this.records, certificate);
+  ofMines(certificate: Message, mines: MinedGoods[], isRestricted: boolean): void {
     if (mines.length === 0) return this.ofClosedDays(certificate, []);
     const {exporter, zone, shipDay, shippedMs} = certificate;
     const outside = zone ? this.mineOutsideZone(certificate, mines) : undefined;

@@ -15,6 +15,11 @@ import {fieldOf, labelled, readGenesis, relatedOf, verifyEvidence, verifySingleP
 
 const {cases} = JSON.parse(readFileSync('tests/data/concerns.json', 'utf8'));
 const texts = JSON.parse(readFileSync('node/console/words/concerns/en.json', 'utf8'));
+/// The codes that only a node finds.
+const nodeCodes = [
+  'footprint_differs', 'footprint_matches', 'measure_proposed', 'origin_unstated', 'received_despite_ban', 'restricted',
+  'search_limit', 'trader_message'
+];
 /// The codes that both verifiers have found.
 const compared = new Set();
 /// The kinds of related record, such as "ban", and the concerns beside which each has been left out.
@@ -36,6 +41,8 @@ async function compare(home, file, label) {
   assert.deepEqual(found.map(comparable).sort(), summary.concerns.map(comparable).sort(), label);
   const unchecked = new Set([...concerns.values()].flatMap((own) => own.unchecked));
   assert.deepEqual([...unchecked].sort(), summary.unchecked.sort(), label);
+  const unexamined = new Set([...concerns.values()].flatMap((own) => own.not_examined));
+  assert.deepEqual(unexamined, new Set(summary.not_examined), label);
   assert.deepEqual([hasPrices, recordCount], [summary.has_prices, summary.records], label);
   for (const {code} of found) compared.add(code);
   return summary;
@@ -64,7 +71,8 @@ async function verifyProofTwice({home, nodes}, target) {
 async function compareProof(network, number, related) {
   const [{concerns: all, caveat}, {paper}] =
       await verifyProofTwice(network, `certificate/${number}?related=${related}`);
-  const {concerns, unchecked} = all.get(number);
+  const {concerns, unchecked, not_examined} = all.get(number);
+  assert.deepEqual(not_examined, paper.not_examined, number);
   assert.deepEqual(concerns.map(comparable).sort(), paper.concerns.map(comparable).sort(), number);
   assert.deepEqual(unchecked.sort(), paper.unchecked.sort(), number);
   if (concerns.every(({level}) => level === 'note'))
@@ -100,7 +108,9 @@ async function compareOmissions(home, file, {number, code}) {
     const rest = withRelated(file, related.filter((record) => record !== omitted));
     // The omitted record may be the only one that needs the second format.
     const relabelled = await verifyEvidence(rest).then(() => rest, () => labelled(rest, 1));
-    assert.notEqual((await compare(home, relabelled, `${number} without ${key}`)).headline, 'clear');
+    const {headline, not_examined} = await compare(home, relabelled, `${number} without ${key}`);
+    // The files of earlier releases have no notes, and keep their headlines.
+    assert.ok(key.startsWith('notes/') ? not_examined.includes('notes') : headline !== 'clear', key);
   }
 }
 
@@ -128,7 +138,8 @@ for (const [name, template] of [[undefined, 'network'], ['mixed', 'mixed-network
       const file = evidenceOf(home, one.number);
       const summary = await compare(home, file, one.number);
       assert.deepEqual(summary.unchecked, [], one.number);
-      if (one.code) assert.ok(summary.concerns.some(({code}) => code === one.code), `${one.number} lacks ${one.code}`);
+      if (one.code && !nodeCodes.includes(one.code))
+        assert.ok(summary.concerns.some(({code}) => code === one.code), `${one.number} lacks ${one.code}`);
       await compareOmissions(home, file, one);
       for (const related of process.env.KIMBERLITE_FULL || one.source ? [0, 1] : [1])
         await compareProof(network, summary.number, related);
@@ -142,5 +153,5 @@ for (const [name, template] of [[undefined, 'network'], ['mixed', 'mixed-network
 
 test('the histories cover every kind of concern that a file can show', () => {
   const codes = Object.keys(texts).flatMap((key) => /^concern_title_(.*)/.exec(key)?.[1] ?? []);
-  assert.deepEqual(codes.filter((code) => !compared.has(code)), ['trader_message']);
+  assert.deepEqual(codes.filter((code) => !compared.has(code)).sort(), nodeCodes);
 });

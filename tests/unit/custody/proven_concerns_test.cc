@@ -72,11 +72,27 @@ TEST_F(ProvenConcernsTest, EveryRemovedOrDamagedRecordIsReportedAsNotChecked) {
   const ProvenState whole = proof_of("EC-0000001");
   ASSERT_EQ(assessed(whole).headline(), v1::PAPER_VERDICT_VALID);
   for (const auto& [key, value] : whole.related) {
+    if (key.starts_with("notes/")) continue;  // see the next test
     ProvenState proven = whole;
     proven.related[key] = "\xff";
     EXPECT_EQ(assessed(proven).headline(), v1::PAPER_VERDICT_PARTLY_CHECKED) << key;
     proven.related.erase(key);
     EXPECT_EQ(assessed(proven).headline(), v1::PAPER_VERDICT_PARTLY_CHECKED) << key;
+  }
+}
+
+TEST_F(ProvenConcernsTest, RemovedOrDamagedNotesAreReportedAsNotExamined) {
+  reexport();
+  by("EC", R"({"action":"cert.note","number":"EC-0000001","text":"Do not release"})");
+  ProvenState damaged = proof_of("EC-0000001");
+  EXPECT_EQ(assessed(damaged).headline(), v1::PAPER_VERDICT_CONCERNS);
+  EXPECT_FALSE(assessed(damaged).concerns.unexamined.contains(Facts::kNotes));
+  ProvenState older = damaged;
+  damaged.related["notes/EC-0000001"] = "\xff";
+  older.related.erase("notes/EC-0000001");
+  for (const ProvenState& proven : {damaged, older}) {
+    EXPECT_EQ(assessed(proven).headline(), v1::PAPER_VERDICT_VALID);
+    EXPECT_THAT(assessed(proven).concerns.unexamined, Contains(Facts::kNotes));
   }
 }
 

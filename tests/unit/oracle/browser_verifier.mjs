@@ -9,12 +9,13 @@ const fileNamed = (name) => join(process.argv[2], name);
 const {assessCertificate} = await importConsole(['proof/concerns'], readFileSync(fileNamed('fault'), 'utf8'));
 
 /// The rules' own English message is the cause of "trade_barred". The browser's verifier has only its reason code.
-function comparable({concerns, unchecked}) {
+function comparable({concerns, unchecked, not_examined}) {
   const lines = concerns.map(({code, level, party, at, source, values}) => {
     const stated = Object.entries(values).filter(([name]) => code !== 'trade_barred' || name !== 'cause');
     return JSON.stringify([code, level, party, at, source, stated.sort()]);
   });
-  return [...lines, ...unchecked.map((facts) => `unchecked: ${facts}`)].sort().join('\n');
+  return [...lines, ...unchecked.map((facts) => `unchecked: ${facts}`), `not examined: ${not_examined}`].sort().join(
+      '\n');
 }
 
 for (const line of readFileSync(fileNamed('cases'), 'utf8').trim().split('\n')) {

@@ -10,6 +10,7 @@
 #include <set>
 #include <sstream>
 #include <stdexcept>
+#include <string_view>
 #include <utility>
 
 #include "kimberlite/v1/envelope.pb.h"
@@ -18,6 +19,7 @@
 #include "node/facts/concerns/concern.h"
 #include "node/facts/concerns/related_records.h"
 #include "node/facts/parameters.h"
+#include "node/facts/state_view.h"
 #include "proto/base/types.h"
 #include "proto/messages/event.h"
 #include "tests/unit/oracle/comparisons.h"
@@ -100,6 +102,9 @@ void Oracle::follow(std::size_t stride) {
 void Oracle::compare(bool repeats_all) {
   report_.moment = absl::StrCat(name_, ", after event ", followed_);
   facts::Assessor assessor(world_.state(), world_.now());
+  // Like a proof, this view cannot list records.
+  const facts::StateView provable([&](std::string_view key) { return world_.state().get(key); });
+  facts::Assessor verifier(provable, world_.now());
   std::vector<AssessedCertificate> certificates;
   for (const v1::CertificateRecord& record : world_.state().certificates()) {
     facts::Concerns concerns = assessor.of(record);
@@ -111,6 +116,11 @@ void Oracle::compare(bool repeats_all) {
     certificates.push_back({record, std::move(concerns), is_changed});
     if (!is_changed) continue;
     if (depends_on_changed_tolerance(world_, record)) report_.reached.insert("report under another tolerance");
+    const facts::Concerns proven = verifier.of(record);
+    for (const facts::Concern& concern : proven.list)
+      if (!content.contains(boost::json::serialize(to_json(concern))))
+        report_.disagreements.try_emplace("proofs against the concerns", report_.moment + ": " + describe(concern));
+    add_to_json(proven, line);
     line["moment"] = report_.moment;
     line["id"] = record.number();
     line["timeMs"] = world_.now().value;
