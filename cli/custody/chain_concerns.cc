@@ -20,6 +20,7 @@
 #include "node/tables/named_cells.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -28,6 +29,8 @@ using facts::ConcernLevel;
 
 constexpr std::string_view kLicenceKeyPrefix = "licence/";
 constexpr std::string_view kNoteKeyPrefix = "trade-note/";
+/// A certificate has these concerns too, if its goods come from the licence.
+constexpr std::string_view kConcernsOfLicences[] = {"licence_revoked", "licence_cancelled", "note_not_covered"};
 /// One line names at most this many of the records that share a concern.
 constexpr std::size_t kNamedRecordsMax = 12;
 
@@ -36,6 +39,16 @@ ConcernLevel concern_level_named(std::string_view name) {
   for (const ConcernLevel level : {ConcernLevel::kNote, ConcernLevel::kCheck})
     if (name == facts::level_name(level)) return level;
   return ConcernLevel::kStop;
+}
+
+bool is_mine_record(std::string_view id) {
+  return id.starts_with(kLicenceKeyPrefix) || id.starts_with(kNoteKeyPrefix);
+}
+
+/// Returns a text that is the same for one concern under every record that has or inherits it.
+std::string identity_of_concern(boost::json::object concern) {
+  return boost::json::serialize(
+      boost::json::array{concern["code"], concern["party"], concern["at"], concern["values"]});
 }
 
 struct ChainIds {
@@ -68,9 +81,8 @@ std::string name_records(std::span<const std::string> records) {
 
 }  // namespace
 
-void ChainConcerns::add(const boost::json::object& record) {
+void ChainConcerns::add(const std::string& id, const boost::json::object& record) {
   const auto text_of = [](const boost::json::value& value) { return std::string(value.as_string()); };
-  const std::string id = text_of(record.at("number"));
   for (const boost::json::value& entry : record.at("concerns").as_array()) {
     boost::json::object concern = entry.as_object();
     const std::string source = concern.contains("source") ? text_of(concern.at("source")) : "";
@@ -80,9 +92,29 @@ void ChainConcerns::add(const boost::json::object& record) {
   }
   for (const boost::json::value& name : record.at("unchecked").as_array())
     unchecked_.missing.insert(facts::facts_named(text_of(name)).value_or(facts::Facts::kSources));
+  if (!record.contains("not_examined")) {
+    // A node of release 0.5.0 examines none of these.
+    using enum facts::Facts;
+    unchecked_.unexamined.insert({kNotes, kComparisons, kIndirectRestrictions, kMineRecords, kEarlierShipments});
+    return;
+  }
+  for (const boost::json::value& name : record.at("not_examined").as_array())
+    if (const auto facts = facts::facts_named(text_of(name))) unchecked_.unexamined.insert(*facts);
 }
 
-void ChainConcerns::sort() {
+void ChainConcerns::add(const std::string& id, const facts::Concerns& concerns) {
+  boost::json::object record;
+  facts::add_to_json(concerns, record);
+  add(id, record);
+}
+
+void ChainConcerns::arrange() {
+  std::set<std::string> of_mine_records;
+  for (const Listed& one : concerns_)
+    if (is_mine_record(one.record) && std::ranges::count(kConcernsOfLicences, text_at(one.json, "code")) > 0)
+      of_mine_records.insert(one.text);
+  std::erase_if(concerns_,
+                [&](const Listed& one) { return !is_mine_record(one.record) && of_mine_records.contains(one.text); });
   concerns_.sort([](const Listed& one, const Listed& other) { return one.level > other.level; });
 }
 
@@ -93,12 +125,9 @@ ChainConcerns ChainConcerns::of_evidence(const custody::VerifiedEvidence& eviden
   ChainConcerns chain;
   for (std::size_t index = 0; index < keys.size(); ++index) {
     const std::string& key = keys[index];
-    const bool is_mine_record = key.starts_with(kLicenceKeyPrefix) || key.starts_with(kNoteKeyPrefix);
-    boost::json::object record{{"number", is_mine_record ? key : key.substr(key.find('/') + 1)}};
-    facts::add_to_json(assessed[index], record);
-    chain.add(record);
+    chain.add(is_mine_record(key) ? key : key.substr(key.find('/') + 1), assessed[index]);
   }
-  chain.sort();
+  chain.arrange();
   return chain;
 }
 
@@ -113,7 +142,8 @@ Result<ChainConcerns> ChainConcerns::from_node(const Context& context, const std
     rest = rest.subspan(batch.size());
     TRY_ASSIGN(const boost::json::object response, fetch_concerns(context, batch));
     try {
-      for (const boost::json::value& record : response.at("records").as_array()) chain.add(record.as_object());
+      for (const boost::json::value& record : response.at("records").as_array())
+        chain.add(std::string(record.at("number").as_string()), record.as_object());
     } catch (const std::exception&) {
       return fail(Reason::MALFORMED, "concerns", "the node's list of concerns is damaged",
                   "Choose another node with --node.");
@@ -123,8 +153,37 @@ Result<ChainConcerns> ChainConcerns::from_node(const Context& context, const std
   std::erase_if(chain.concerns_, [&](const Listed& one) {
     return !one.source.empty() && (ids.all.contains(one.source) || ids.reexports.contains(one.record));
   });
-  chain.sort();
+  // The chain has those records, and each was assessed.
+  for (const auto facts : {facts::Facts::kMineRecords, facts::Facts::kEarlierShipments})
+    chain.unchecked_.unexamined.erase(facts);
+  chain.arrange();
   return chain;
+}
+
+Result<ChainConcerns> ChainConcerns::of_response(const std::string& id, const boost::json::object& response) {
+  ChainConcerns listed;
+  try {
+    listed.add(id, response);
+  } catch (const std::exception&) {
+    return fail(Reason::MALFORMED, "concerns", "the node's list of concerns is damaged");
+  }
+  listed.arrange();
+  return listed;
+}
+
+ChainConcerns ChainConcerns::of_one(const facts::Concerns& concerns) {
+  ChainConcerns listed;
+  listed.add("", concerns);
+  return listed;
+}
+
+ChainConcerns ChainConcerns::beyond(const ChainConcerns& shown) const {
+  std::set<std::string> known;
+  for (const Listed& one : shown.concerns_) known.insert(identity_of_concern(one.json));
+  ChainConcerns further = *this;
+  std::erase_if(further.concerns_, [&](const Listed& one) { return known.contains(identity_of_concern(one.json)); });
+  further.unchecked_.unexamined.clear();
+  return further;
 }
 
 std::optional<ConcernLevel> ChainConcerns::level() const {
@@ -132,7 +191,7 @@ std::optional<ConcernLevel> ChainConcerns::level() const {
 }
 
 void ChainConcerns::print(std::ostream& out) const {
-  if (concerns_.empty() && is_fully_checked()) return;
+  if (concerns_.empty() && is_fully_checked() && unexamined().empty()) return;
   using Line = std::pair<ConcernLevel, std::string>;
   std::map<Line, std::vector<std::string>> records;
   for (const Listed& concern : concerns_) records[{concern.level, concern.text}].push_back(concern.record);
@@ -141,6 +200,7 @@ void ChainConcerns::print(std::ostream& out) const {
       out << absl::AsciiStrToUpper(std::string(facts::level_name(concern.level))) << ": "
           << printable(name_records(sharing.mapped())) << ": " << printable(concern.text) << '\n';
   if (!is_fully_checked()) out << facts::describe_unchecked(unchecked_) << '\n';
+  if (!unexamined().empty()) out << facts::describe_unexamined(unchecked_) << '\n';
   out << '\n';
 }
 

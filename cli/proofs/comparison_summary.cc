@@ -57,6 +57,13 @@ void print_changed_records(std::ostream& out, const RecordChanges& changes) {
   out << '\n';
 }
 
+/// After a node's complete check, only those facts remain unexamined that neither it nor the records cover.
+void drop_facts_examined_by_node(const LogComparison& comparison, facts::Concerns& proven) {
+  if (!comparison.check || comparison.check->is_partial()) return;
+  const std::set<facts::Facts>& at_node = comparison.check->concerns.unexamined();
+  std::erase_if(proven.unexamined, [&](facts::Facts facts) { return !at_node.contains(facts); });
+}
+
 }  // namespace
 
 std::string describe_uncompared(const std::set<Epoch>& epochs) {
@@ -81,21 +88,42 @@ void print_comparison(std::ostream& out, const LogComparison& comparison, Epoch 
   if (comparison.is_current()) out << "The file is up to date with that log.\n";
   if (!changes.obstacle.empty())
     out << "Could not tell whether "
-        << (changes.unread == 0       ? "the state or the concerns"
-            : changes.changed.empty() ? "the file's records"
-                                      : "other records")
+        << (changes.unread == 0                                    ? "the state or the concerns"
+            : changes.changed.empty() && !comparison.is_outdated() ? "the file's records"
+                                                                   : "other records")
         << " have changed since: " << printable(changes.obstacle.sentences()) << '\n';
   out << '\n';
   print_changed_records(out, changes);
   if (!comparison.is_outdated()) return;
   if (changes.verdict) {
     out << "The certificate's state is now: " << changes.state << '\n';
-    print_qualified_verdict(out, *changes.verdict, "ACCORDING TO THE LOG");
+    print_compared_verdict(out, comparison, *changes.verdict, "ACCORDING TO THE LOG");
     out << '\n';
+  } else if (comparison.check) {
+    comparison.check->print(out, {}, true);
   }
   if (changes.chain && changes.chain->level()) out << "The file's records now have these concerns:\n";
-  if (changes.chain) changes.chain->print(out);
+  if (changes.chain && (changes.chain->level() || !changes.chain->is_fully_checked())) changes.chain->print(out);
   out << "The rest is what the OUTDATED file shows.\n\n";
+}
+
+void print_compared_verdict(std::ostream& out, const LogComparison& comparison, facts::CertificateAssessment proven,
+                            std::string_view qualifier) {
+  drop_facts_examined_by_node(comparison, proven.concerns);
+  const bool is_overruled = comparison.check && comparison.check->overrules(proven);
+  if (comparison.check) comparison.check->print(out, ChainConcerns::of_one(proven.concerns), is_overruled);
+  if (!is_overruled)
+    return qualifier.empty() ? print_verdict(out, proven) : print_qualified_verdict(out, proven, qualifier);
+  print_concerns(out, proven.concerns);
+  if (!proven.concerns.unexamined.empty()) out << facts::describe_unexamined(proven.concerns) << '\n';
+}
+
+boost::json::object compared_verdict_to_json(const LogComparison& comparison, facts::CertificateAssessment proven) {
+  drop_facts_examined_by_node(comparison, proven.concerns);
+  boost::json::object paper = to_json(proven);
+  if (comparison.check && comparison.check->overrules(proven))
+    for (const auto& word : comparison.check->words) paper[word.key()] = word.value();
+  return paper;
 }
 
 boost::json::object comparison_to_json(const LogComparison& comparison) {
@@ -113,6 +141,10 @@ boost::json::object comparison_to_json(const LogComparison& comparison) {
   object["records"] = comparison.is_current() ? "current" : comparison.is_outdated() ? "outdated" : "unknown";
   object["unread"] = changes.unread;
   if (!changes.obstacle.empty()) object["message"] = changes.obstacle.text();
+  if (comparison.check) {
+    object["check"] = comparison.check->words;
+    comparison.check->concerns.add_to_json(object["check"].as_object());
+  }
   if (!changes.height) return object;
   object["height"] = changes.height->value;
   object["block_time"] = format_time(changes.block_time);
@@ -122,7 +154,7 @@ boost::json::object comparison_to_json(const LogComparison& comparison) {
         {"key", record.key}, {"change", record.was_absent ? "added" : "changed"}, {"related", record.is_related}});
   boost::json::object now;
   if (!changes.state.empty()) now["state"] = changes.state;
-  if (changes.verdict) now["paper"] = to_json(*changes.verdict);
+  if (changes.verdict) now["paper"] = compared_verdict_to_json(comparison, *changes.verdict);
   if (changes.chain) changes.chain->add_to_json(now);
   if (!now.empty()) object["now"] = std::move(now);
   return object;

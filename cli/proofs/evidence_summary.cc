@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
@@ -177,16 +178,17 @@ constexpr std::string_view kStatesWithoutGoods[] = {"pending_coapproval", "voide
 
 /// Returns every reservation about an unaltered file, worst first, or else the one headline that states none.
 std::vector<EvidenceHeadline> evidence_headlines(const custody::VerifiedEvidence& evidence,
-                                                 const ChainConcerns& concerns) {
+                                                 const ChainConcerns& concerns, const std::optional<NodeCheck>& check) {
   std::vector<EvidenceHeadline> headlines;
-  if (concerns.level() == facts::ConcernLevel::kStop)
+  const auto level = std::max(concerns.level(), check ? check->concerns.level() : std::nullopt);
+  if (level == facts::ConcernLevel::kStop)
     headlines.push_back({"stop", "GOODS MUST BE STOPPED: Read the concerns below before you rely on this chain."});
   if (const std::string& state = evidence.ancestry.front().goods.state;
       std::ranges::count(kStatesWithoutGoods, std::string_view(state)) > 0)
     headlines.push_back(
         {"unusable", absl::StrCat("NOT VALID FOR A SHIPMENT: The certificate's state is \"",
                                   tables::readable_name(state), "\". If goods are presented with it, hold them.")});
-  if (concerns.level() == facts::ConcernLevel::kCheck)
+  if (level == facts::ConcernLevel::kCheck)
     headlines.push_back({"check", "CONCERNS: Look into each concern below before you rely on this chain."});
   if (evidence.omits_reexports)
     headlines.push_back(
@@ -195,6 +197,8 @@ std::vector<EvidenceHeadline> evidence_headlines(const custody::VerifiedEvidence
     headlines.push_back(
         {"incomplete",
          "NOT FULLY CHECKED: The file lacks records that could show further concerns. Get a new file from a node."});
+  if (check && check->is_partial())
+    headlines.push_back({"incomplete", "NOT FULLY CHECKED: The node did not give you a complete check."});
   if (headlines.empty()) headlines.push_back({"clear", "The file shows no concern that needs a check."});
   return headlines;
 }
@@ -210,8 +214,10 @@ void print_evidence_summary(std::ostream& out, const custody::VerifiedEvidence& 
       << "\n\n";
   const ChainConcerns concerns = ChainConcerns::of_evidence(evidence);
   if (!comparison.is_outdated()) {
-    for (const EvidenceHeadline& headline : evidence_headlines(evidence, concerns)) out << headline.text << '\n';
+    for (const EvidenceHeadline& headline : evidence_headlines(evidence, concerns, comparison.check))
+      out << headline.text << '\n';
     out << '\n';
+    if (comparison.check) comparison.check->print(out, concerns, comparison.check->is_partial());
   }
   concerns.print(out);
   print_evidence_checks(out, evidence, trusted_by);
@@ -221,8 +227,7 @@ void print_evidence_summary(std::ostream& out, const custody::VerifiedEvidence& 
   print_reexports(out, evidence);
   print_chain_write_offs(out, evidence);
   print_chain_corrections(out, as_query_result(custody::correction_rows(evidence.corrections)));
-  out << "\nThe file shows what the authorities recorded, and nothing that happened after its block.\n"
-         "It omits notes attached to certificates. To read those, run `kimberlite show notes/NUMBER`.\n";
+  out << "\nThe file shows what the authorities recorded, and nothing that happened after its block.\n";
 }
 
 boost::json::object evidence_to_json(const custody::VerifiedEvidence& evidence, std::string_view trusted_by,
@@ -230,7 +235,7 @@ boost::json::object evidence_to_json(const custody::VerifiedEvidence& evidence, 
   const ProvenState& proven = evidence.certificate;
   const ChainConcerns concerns = ChainConcerns::of_evidence(evidence);
   boost::json::object summary{{"verified", true},
-                              {"headline", evidence_headlines(evidence, concerns).front().code},
+                              {"headline", evidence_headlines(evidence, concerns, comparison.check).front().code},
                               {"number", evidence.ancestry.front().goods.name},
                               {"network_name", evidence.genesis.genesis->network_name()},
                               {"chain_id", evidence.genesis.chain_id.hex()},

@@ -116,17 +116,16 @@ class FileComparer {
 
   [[nodiscard]] bool is_behind(const SignedLog& log) const { return log.checkpoint.size < file_.log.checkpoint.size; }
 
-  Result<CurrentRecords> read_current_records(const SignedLog& log, bool is_node) {
-    TRY_ASSIGN(const auto reader, open_log(context_, result_.source, &file_.genesis));
+  Result<CurrentRecords> read_current_records(TileSource& reader, const SignedLog& log, bool is_node) {
     if (is_node)
-      return records_from_node(*reader, file_, log, [&](SignedLog newer) -> Result<void> {
+      return records_from_node(reader, file_, log, [&](SignedLog newer) -> Result<void> {
         newer.tiles = log.tiles;
         TRY_ASSIGN(const auto fork, find_fork(log, newer));
         if (fork) return conclude_fork(*fork, "a new proof from the same node");
         return check_signers_not_retired(newer, log);
       });
     Progress progress(context_.err, "log entries", log.checkpoint.size.value, Progress::stderr_is_terminal());
-    return records_from_mirror(*reader, file_, log, [&](std::uint64_t done, std::uint64_t) { progress.update(done); });
+    return records_from_mirror(reader, file_, log, [&](std::uint64_t done, std::uint64_t) { progress.update(done); });
   }
 
   /// Returns why the source may lack the newest blocks, or an empty explanation.
@@ -153,10 +152,17 @@ class FileComparer {
                       absl::StrCat("the log at ", result_.source, " has only ", format_count(log.checkpoint.size.value),
                                    " entries, but the file claims ", format_count(file_.log.checkpoint.size.value)),
                       "Either that log is behind, or the file is forged. Try another node, or update the mirror.");
-    const Result<CurrentRecords> current = read_current_records(log, is_node);
+    const auto reader = open_log(context_, result_.source, &file_.genesis);
+    const Result<CurrentRecords> current =
+        reader ? read_current_records(**reader, log, is_node) : std::unexpected(reader.error());
     if (result_.error) return std::unexpected(*result_.error);
     result_.status = Status::kInLog;
     result_.changes = find_record_changes(file_, current);
+    if (is_node && reader) result_.check = request_node_check(**reader, file_.proven);
+    // A reader whose key is locked or revoked still gets the public check.
+    if (is_node && (!result_.check || result_.check->headline == v1::PAPER_VERDICT_CANNOT_TELL))
+      result_.check = request_node_check(*source, file_.proven);
+    if (result_.check && result_.check->has_other_state) result_.changes.freshness = Freshness::kOutdated;
     if (Explanation lag = sign_of_lag(kind); !lag.empty() && result_.changes.obstacle.empty()) {
       if (result_.is_current()) result_.changes.freshness = Freshness::kUnknown;
       result_.changes.obstacle = std::move(lag);

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "cli/proofs/node_check.h"
 #include "cli/proofs/record_changes.h"
 #include "cli/proofs/verified_file.h"
 #include "cli/terminal/context.h"
@@ -35,6 +36,7 @@ struct LogComparison {
   Epoch log_epoch = {};
   std::optional<TimeMs> signed_at = {};  ///< the log's cosigned_time()
   RecordChanges changes = {};            ///< filled in only with kInLog
+  std::optional<NodeCheck> check = {};   ///< set with kInLog, if a certificate was compared with a node
 
   [[nodiscard]] bool rejects_file() const { return status >= Status::kOtherNetwork; }
   [[nodiscard]] bool is_current() const { return changes.freshness == Freshness::kCurrent; }
@@ -42,7 +44,8 @@ struct LogComparison {
 };
 
 /// Checks, without any key, that the file's checkpoint is a prefix of the log at the node or mirror `tiles`. Then reads
-/// the current records, with the home folder's key if there is one. Saves the evidence of a fork with save_fork().
+/// the current records and a node's check, with the home folder's key if there is one. Saves the evidence of a fork
+/// with save_fork().
 LogComparison compare_file_with_log(const Context& context, const VerifiedFile& file, const std::string& tiles,
                                     const std::filesystem::path& evidence_beside);
 

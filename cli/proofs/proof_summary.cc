@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "cli/certificates/certificate_display.h"
-#include "cli/certificates/certificate_verdict.h"
 #include "cli/nodes/unchecked_totals.h"
 #include "cli/proofs/comparison_summary.h"
 #include "cli/recovery/recovery_report.h"
@@ -68,7 +67,8 @@ json::object proof_summary_to_json(const VerifiedFile& file, const LogComparison
                       {"recoveries", recoveries_to_json(proven.recoveries)},
                       {"comparison", comparison_to_json(comparison)}};
   if (const auto assessment = assess_compared_file(file, comparison)) {
-    object["paper"] = comparison.is_outdated() ? outdated_verdict_to_json() : to_json(*assessment);
+    object["paper"] =
+        comparison.is_outdated() ? outdated_verdict_to_json() : compared_verdict_to_json(comparison, *assessment);
     if (!assessment->receipt.empty() && !comparison.is_outdated()) object["receipt"] = assessment->receipt;
   }
   if (proven.value) {
@@ -120,9 +120,9 @@ void print_proof_summary(std::ostream& out, const VerifiedFile& file, const LogC
   const auto assessment = assess_compared_file(file, comparison);
   const bool shows_verdict = assessment && !comparison.is_outdated();
   if (shows_verdict && comparison.is_current())
-    print_verdict(out, comparison.changes.verdict.value_or(*assessment));
+    print_compared_verdict(out, comparison, comparison.changes.verdict.value_or(*assessment), "");
   else if (shows_verdict)
-    print_qualified_verdict(out, *assessment, "ACCORDING TO THIS FILE");
+    print_compared_verdict(out, comparison, *assessment, "ACCORDING TO THIS FILE");
   if (!proven.value) {
     if (shows_verdict) out << '\n';
     out << "The ledger had no record " << printable(proven.key) << " at block " << proven.height.value << ".\n";

@@ -4,9 +4,10 @@
 #include <boost/json.hpp>
 #include <set>
 
+#include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/state_key.h"
-#include "proto/messages/schema.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -18,9 +19,10 @@ struct AssessmentOutline {
   bool is_fully_checked = true;
 };
 
-/// Returns the outline of the chain if there is one, and otherwise that of the certificate.
+/// Returns the outline of the chain if there is one, and otherwise that of the certificate. It omits the
+/// harmless notes whose records `in_file` lacks, because a file of an earlier release has none, and is still current.
 AssessmentOutline outline_of_assessment(const std::optional<facts::CertificateAssessment>& certificate,
-                                        const std::optional<ChainConcerns>& chain) {
+                                        const std::optional<ChainConcerns>& chain, const ProvenValues& in_file) {
   AssessmentOutline outline;
   boost::json::object listed;
   if (chain) {
@@ -32,6 +34,9 @@ AssessmentOutline outline_of_assessment(const std::optional<facts::CertificateAs
     return outline;
   }
   for (boost::json::value& concern : listed.at("concerns").as_array()) {
+    if (concern.at("code") == "note_attached" && concern.at("level") == "note" &&
+        !in_file.contains(ledger::key_of<v1::NotesRecord>(text_at(concern.at("values").as_object(), "record"))))
+      continue;
     std::string identity;
     for (const char* key : {"code", "level", "record", "source"})
       identity += boost::json::serialize(concern.as_object()[key]);
@@ -47,9 +52,7 @@ void assess_current_records(const VerifiedFile& file, const CurrentRecords& curr
   now.block_time_ms = current.block_time;
   now.related = current.values;
   changes.verdict = assess_proven_certificate(now, file.genesis);
-  // The assessment has checked that the state is a known one.
-  if (v1::CertificateRecord record; changes.verdict && now.value && record.ParseFromString(*now.value))
-    changes.state = value_name(*v1::CertificateState_descriptor()->FindValueByNumber(record.state()));
+  changes.state = state_of_proven_certificate(now);
   if (!file.evidence) return;
   custody::VerifiedEvidence evidence = *file.evidence;
   evidence.certificate = now;
@@ -72,10 +75,10 @@ RecordChanges find_record_changes(const VerifiedFile& file, const Result<Current
       changes.changed.push_back({key, !value, file.proven.related.contains(key)});
   }
   assess_current_records(file, *current, changes);
-  const AssessmentOutline now = outline_of_assessment(changes.verdict, changes.chain);
+  const AssessmentOutline now = outline_of_assessment(changes.verdict, changes.chain, values);
   const AssessmentOutline then =
-      file.evidence ? outline_of_assessment(std::nullopt, ChainConcerns::of_evidence(*file.evidence))
-                    : outline_of_assessment(assess_proven_certificate(file.proven, file.genesis), std::nullopt);
+      file.evidence ? outline_of_assessment(std::nullopt, ChainConcerns::of_evidence(*file.evidence), values)
+                    : outline_of_assessment(assess_proven_certificate(file.proven, file.genesis), std::nullopt, values);
   const bool is_complete = changes.unread == 0 && now.is_fully_checked;
   if (!is_complete)
     changes.obstacle = current->failure ? current->failure->message

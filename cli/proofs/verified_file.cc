@@ -7,10 +7,12 @@
 #include "kimberlite/v1/custody.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/proof.pb.h"
+#include "kimberlite/v1/state.pb.h"
 #include "node/facts/concerns/proven_records.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "proto/base/assert.h"
 #include "proto/base/formats.h"
+#include "proto/messages/schema.h"
 #include "proto/messages/strict.h"
 
 namespace kimberlite::cli {
@@ -71,6 +73,13 @@ std::string limits_of_absence(const ProvenState& proven, const GenesisDocument& 
   return "The exporter did not use this ledger when it was founded, and importers record its certificates under other "
          "keys." +
          caveat;
+}
+
+std::string state_of_proven_certificate(const ProvenState& proven) {
+  v1::CertificateRecord record;
+  if (!proven.key.starts_with(kProvenCertificate) || !proven.value || !record.ParseFromString(*proven.value)) return "";
+  const auto* state = v1::CertificateState_descriptor()->FindValueByNumber(record.state());
+  return state == nullptr ? "" : value_name(*state);
 }
 
 std::optional<facts::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,

@@ -39,6 +39,9 @@ Result<VerifiedFile> verify_evidence_file(const std::string& bytes);
 /// sentences that state this. Otherwise returns "".
 std::string limits_of_absence(const ProvenState& proven, const GenesisDocument& genesis);
 
+/// Returns the name of the certificate's state, such as "shipped", or "" if the proof has no certificate.
+std::string state_of_proven_certificate(const ProvenState& proven);
+
 /// Returns the verdict on the certificate in the proof, as of the proof's block. Returns nullopt if the proof is about
 /// another kind of record, or is inconclusive.
 std::optional<facts::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,

@@ -1,8 +1,10 @@
 // Compares a verified file with the log of the node that serves the page. The node never gets the file, but it learns
 // which records the page asks for.
-import {fetchBytes, Ledger, Refusal, statusOf} from '../api/ledger';
+import {fetchBytes, Ledger, Refusal, Row, statusOf, Table} from '../api/ledger';
 import {fetchProof, genesisOf} from '../api/proofs';
-import {ProvenAssessment} from '../proof/concerns';
+import {Assessment, notChecked} from '../concerns/concern';
+import {isCertificateId, ProvenConcern} from '../proof/assessed_records';
+import {ProvenAssessment, unexaminedFacts} from '../proof/concerns';
 import {LogRelation, relationTo, TileReader} from '../proof/log_comparison';
 import {readSignedLog, SignedLog} from '../proof/proof';
 import {equal} from '../proof/sha2';
@@ -11,7 +13,7 @@ import {Values} from '../proof/verified_file';
 import {messageOf} from '../ui/fields';
 import {translate} from '../words/words';
 
-import {Change, Comparison, Verified} from './comparison';
+import {Change, Comparison, NodeCheck, Verified} from './comparison';
 import {fetchEvidence} from './download';
 
 /// A node's checkpoint lags up to 5 seconds behind its log, and so behind a fresh proof.
@@ -106,11 +108,16 @@ function concernsDiffer(file: Verified, now: Verified): boolean {
     const known = new Set(listed(one).map((concern) => JSON.stringify(concern)));
     return listed(other).filter((concern) => !known.has(JSON.stringify(concern)));
   };
+  // The files and nodes of earlier releases have no attached notes.
+  const couldShow = ({related}: Verified, {code, values}: ProvenConcern) =>
+      code !== 'note_attached' || related.has(`notes/${values['record']}`);
   return [...file.concerns].some(([id, old]) => {
     const current = now.concerns.get(id);
     if (!current) return false;
-    const hasArisen = missingFrom(old, current).some(({level}) => level !== 'note' || old.unchecked.length === 0);
-    return hasArisen || (current.unchecked.length === 0 && missingFrom(current, old).length > 0);
+    const hasArisen = missingFrom(old, current)
+                          .some((one) => one.level !== 'note' || (old.unchecked.length === 0 && couldShow(file, one)));
+    return hasArisen ||
+        (current.unchecked.length === 0 && missingFrom(current, old).some((one) => couldShow(now, one)));
   });
 }
 
@@ -133,13 +140,38 @@ async function compareRecords(ledger: Ledger, file: Verified, log: SignedLog): P
   return {outcome: cause ? 'unknown' : 'current', cause, changes, now};
 }
 
+/// Never throws. Returns undefined unless the file is about a certificate.
+async function requestCheck(ledger: Ledger, {key, certificate}: Verified): Promise<NodeCheck|undefined> {
+  const [, number = ''] = /^certificate\/(.*)$/.exec(key) ?? [];
+  if (!isCertificateId(number)) return undefined;
+  try {
+    const response: Table<Row<'check'>>&Partial<Assessment> = await ledger.table('check', {number});
+    // A node of release 0.5.0 examines none of these facts, and has no such list.
+    const {rows: [row], concerns, unchecked = [], not_examined = unexaminedFacts} = response;
+    if (!row || !concerns) return notChecked;
+    const {id, state, headline, title, order_words: order, office} = row;
+    return {
+      concerns,
+      unchecked,
+      not_examined,
+      verdict: {headline: String(headline), title: String(title), order: String(order), office: String(office ?? '')},
+      // A number can have several records, and the node may have checked another one.
+      hasOtherState: id === number && state !== certificate?.state,
+    };
+  } catch {
+    return notChecked;
+  }
+}
+
 /// Never throws. The file must be of the node's network.
 export async function compareWithNode(ledger: Ledger, file: Verified): Promise<Comparison> {
   try {
     const [relation, log] = await compareLogs(ledger, file.log);
     if (relation !== 'in_log') return {outcome: relation};
-    return await compareRecords(ledger, file, log)
-        .catch((error: unknown) => ({outcome: 'unknown', cause: causeOf(error)}));
+    const records = await compareRecords(ledger, file, log)
+                        .catch((error: unknown): Comparison => ({outcome: 'unknown', cause: causeOf(error)}));
+    const check = await requestCheck(ledger, file);
+    return check ? {...records, check, outcome: check.hasOtherState ? 'outdated' : records.outcome} : records;
   } catch (error) {
     return {outcome: 'failed', cause: causeOf(error)};
   }

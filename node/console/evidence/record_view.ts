@@ -1,16 +1,16 @@
 // Shows the record that a file is about, and what has changed since.
-import {concernPanel} from '../concerns/panel';
+import {concernList, concernPanel} from '../concerns/panel';
 import {provenConcerns, wholeAssessment} from '../custody/chain_concerns';
 import {markLine, voucherMark, whereText} from '../custody/step_texts';
 import {voucherOf} from '../custody/steps';
 import {decodeRecord} from '../proof/decode';
 import {Json, Schema} from '../proof/wire';
 import {Child, h, link} from '../ui/dom';
-import {card, facts} from '../ui/layout';
+import {card, facts, padded} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';
-import {capitalized, carats, count, moment, participantName, translate, translateName} from '../words/words';
+import {capitalized, carats, count, moment, participantName, translate, translateName, translateSchemaText} from '../words/words';
 
-import {Change, Comparison, Verified} from './comparison';
+import {Change, Comparison, furtherConcerns, isPartial, Verified} from './comparison';
 import {recordName} from './rejection_view';
 
 const changesShownMax = 100;
@@ -39,15 +39,32 @@ export function subjectFact({key, values, certificate, names}: Verified): [strin
   return [translate('evidence_certificate'), summary];
 }
 
+const localNames = (names: Verified['names']) =>
+    new Map([...names].map(([code, name]) => [code, participantName(code, name)]));
+
 /// Renders all concerns of a file, and what was not checked. A concern of another record names that record.
 export function concernsOf({concerns, names, certificate}: Verified): Child {
   const whole = wholeAssessment(provenConcerns(concerns));
   const named =
       whole.concerns.map(({ids, ...concern}) => ids.includes(certificate?.name ?? '') ? concern : {...concern, ids});
-  const localNames = new Map([...names].map(([code, name]) => [code, participantName(code, name)]));
   const detail = ({ids}: {code: string, ids?: string[]}) =>
       ids && h('p', {}, h('bdi', {}, ids.map(recordName).join(', ')));
-  return concernPanel({...whole, concerns: named}, localNames, {detail});
+  return concernPanel({...whole, concerns: named}, localNames(names), {detail});
+}
+
+/// Renders what the node's check adds to the records that the page shows, or returns null if it adds nothing.
+export function checkView(file: Verified, {outcome, now, check}: Comparison): Child {
+  if (!check?.verdict) return null;
+  const shown = outcome === 'outdated' ? now : file;
+  const further = furtherConcerns(check, shown);
+  if (shown && further.length === 0 && !isPartial(check)) return null;
+  const {title, order, office} = check.verdict;
+  return card(translate('evidence_node_check'), [
+    padded(
+        h('p', {}, h('b', {}, translateSchemaText(title))),
+        h('p', {}, translateSchemaText(order).replace('{who}', office))),
+    concernList(further, localNames(file.names)),
+  ]);
 }
 
 function valueView(value: Json): Child {

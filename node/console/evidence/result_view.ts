@@ -10,7 +10,7 @@ import {count, participantName, regionName, translate} from '../words/words';
 
 import {Comparison, Verified} from './comparison';
 import {forgeryHeadline, headline, NetworkVerdict} from './headline';
-import {blockText, changesView, concernsOf, currentPage, fieldsCard, momentAt, subjectFact} from './record_view';
+import {blockText, changesView, checkView, concernsOf, currentPage, fieldsCard, momentAt, subjectFact} from './record_view';
 
 export interface Result {
   fileName: string;
@@ -106,9 +106,9 @@ function contents(result: Result, schema: Schema): Child {
   return h('details', {class: 'stack'}, h('summary', {}, translate('evidence_outdated_contents')), parts);
 }
 
-function nextSteps({file, comparison: {outcome}}: Result, retry: () => void): Child {
+function nextSteps({file, comparison: {outcome, check}}: Result, retry: () => void): Child {
   if (outcome === 'not_compared') return null;
-  const isSettled = outcome === 'current' || outcome === 'outdated';
+  const isSettled = (outcome === 'current' && !check?.failed) || outcome === 'outdated';
   return h(
       'div', {class: 'row noprint'},
       h('a', {class: 'btn', href: currentPage(file.key)}, translate('evidence_open_current')),
@@ -124,7 +124,7 @@ export function resultView(result: Result, trust: Trust, schema: Schema, retry: 
   if (outcome === 'fork' || outcome === 'retired_keys') return h('div', {}, forgeryHeadline(outcome, file));
   const verdict = h('div', {class: 'stack'});
   const note = h('p', {role: 'status'});
-  const changes = changesView(comparison);
+  const changes = [checkView(file, comparison), changesView(comparison)];
   const records = h('div', {class: 'stack evidence-records'}, contents(result, schema));
   const update = () => {
     trust.typed = input.value;

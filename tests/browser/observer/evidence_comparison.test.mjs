@@ -1,8 +1,8 @@
 // Tests how the page /verify compares files with its node's log, and how both pages verify single proofs. The fork is
 // real: the network is started again from an earlier copy of its data. The tests follow one history, in order.
 import assert from 'node:assert/strict';
-import {spawnSync} from 'node:child_process';
-import {copyFileSync, cpSync, readFileSync, renameSync, rmSync, writeFileSync} from 'node:fs';
+import {execFileSync, spawnSync} from 'node:child_process';
+import {copyFileSync, cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {after, before, test} from 'node:test';
 import {pathToFileURL} from 'node:url';
@@ -14,7 +14,7 @@ import {request, startNetwork} from '../support/network.mjs';
 import {issue, keyFile, kimberlite, send} from '../support/office.mjs';
 import {until} from '../support/wait.mjs';
 
-import {decode, encode, fieldOf, withChangedByte} from './evidence_files.mjs';
+import {decode, encode, fieldOf, relatedOf, withChangedByte, withRelated} from './evidence_files.mjs';
 
 const [stable, voided, twice, banned] = ['BW-0000001', 'BW-0000002', 'BW-0000003', 'BW-0000004'];
 const notCompared = 'Signed by the validators of epoch 1; not compared with the current log';
@@ -142,6 +142,54 @@ test('an outdated file shows the current state in place of its own, and links to
   assert.deepEqual(await changedLinks(), [`/certificate/${voided}`]);
 });
 
+/// Returns a proof and an evidence file without attached notes, as release 0.5.0 wrote them.
+function withoutNotes(paths) {
+  const [proof, evidence] = paths.map((path) => readFileSync(path));
+  const isKept = (record) => !String(fieldOf(record, 1)).startsWith('notes/');
+  return [
+    saved(encode(decode(proof).filter(([field, value]) => field !== 11 || isKept(value)))),
+    saved(withRelated(evidence, relatedOf(evidence).filter(isKept))),
+  ];
+}
+
+/// Asserts the page's verdict on each file, the command's headline for each, and that both show `text`.
+async function assertFinding(paths, verdict, headlines, text, home = network.home) {
+  for (const [at, path] of paths.entries()) {
+    assert.match(await verdictOn(path), verdict);
+    await browser.see(text);
+    const words = ['--home', home, 'verify', path, '--genesis', join(network.home, 'genesis.json'), '--tiles', node];
+    const output = (...more) => execFileSync(process.env.KIMBERLITE, [...words, ...more], {encoding: 'utf8'});
+    const [printed, summary] = [output(), JSON.parse(output('--json'))];
+    assert.equal((summary.paper ?? summary).headline, headlines[at]);
+    assert.ok(printed.includes(text), printed);
+    assert.equal(/VALID[A-Z ]*:|shows no concern/.test(printed), headlines[0] === 'valid', printed);
+  }
+}
+
+test('a file without notes stays current, until a note needs a check', async () => {
+  const older = withoutNotes(proveBoth(twice));
+  await assertOutcome(older, 'current');
+  send('AE', {action: 'cert.note', number: twice, text: 'Seen in transit'});
+  await assertFinding(older, /^green/, ['valid', 'clear'], 'Seen in transit');
+  send('BW', {action: 'cert.note', number: twice, text: 'Forged invoice'});
+  await assertFinding(older, /^red Outdated/, ['outdated', 'outdated'], 'Forged invoice');
+});
+
+test('a finding of experts, which no file can show, keeps a current file from being green', async () => {
+  const number = 'BW-0000005';
+  const sign = (words, ...more) => kimberlite(...words.split(' '), ...more, '--yes');
+  const sample = '--sieve-set A --treatment none --class a:10 --class b:20';
+  issue(number, 'IN');
+  sign('group appoint WGDE --name Experts --chair EC --member AE');
+  sign(
+      `footprint publish FP-1 --as BW --territory BW --area North --method laboratory ${sample}`, '--sampled-date',
+      new Date().toJSON().slice(0, 10));
+  sign('footprint approve FP-1 --as AE');
+  sign(`footprint compare ${number} --as EC --footprint FP-1 --verdict not_consistent ${sample}`, '--text', 'Alluvial');
+  sign(`footprint confirm ${number} --as AE --footprint FP-1`);
+  await assertFinding(proveBoth(number), /^amber .*this server found concerns/, ['concerns', 'check'], 'Alluvial');
+});
+
 test('a silent, damaged, lagging or replaying node gives no green result, and gets no file', async () => {
   const [file] = files.voided;
   const lagging = (body) => JSON.stringify({...JSON.parse(body), progressing: false});
@@ -151,14 +199,17 @@ test('a silent, damaged, lagging or replaying node gives no green result, and ge
            ['/checkpoint', (body) => String(body).replace('\n', '\n1'), file, 'failed'],
            ['/epochs', () => '', file, 'failed'],
            ['/tile/', (body) => body.fill(0, 0, 4), file, 'failed'],
-           ['/v1/proof/', () => readFileSync(file), file, 'unknown'],
-           ['/v1/proof/', () => readFileSync(prove(stable)), file, 'unknown'],
+           ['/v1/proof/', () => readFileSync(files.stable[0]), files.stable[0], 'unknown'],
+           ['/v1/proof/', () => readFileSync(file), file, 'outdated'],
+           ['/v1/proof/', () => readFileSync(prove(twice)), files.stable[0], 'unknown'],
            ['/v1/proof/', () => readFileSync(files.longFork[0]), prove(twice), 'unknown'],
            ['/v1/status', lagging, files.stable[0], 'unknown'],
   ]) {
     proxy.change = (url, body) => url.startsWith(prefix) ? change(body) : undefined;
     assert.equal(await verdictOn(path), verdicts[outcome], prefix);
   }
+  proxy.change = (url) => url.startsWith('/v1/check') ? '{}' : undefined;
+  for (const path of files.stable) assert.match(await verdictOn(path), /^amber .*check is incomplete/);
   proxy.change = () => undefined;
   await proxy.stop();
   assert.equal(await verdictOn(file), verdicts.failed);
@@ -187,10 +238,14 @@ test('outside cosignatures are ignored when fetched, are never saved, and are re
   }
 });
 
-test('a reader without a key learns of a fork but not of changes, and a trader learns of its own', async () => {
+test('a reader without a key learns of a fork and gets the public check, and a trader learns of changes', async () => {
   await browser.go(`http://${node}/verify`);
   assert.equal(await verdictOn(files.fork[1]), verdicts.fork);
-  for (const path of [...files.voided, ...files.stable]) assert.equal(await verdictOn(path), verdicts.unknown);
+  const keyless = mkdtempSync(`${network.home}-`);
+  await assertFinding(files.voided, /^red Outdated/, ['outdated', 'outdated'], 'VOID', keyless);
+  await assertFinding(files.banned, /^red .*must be stopped/, ['restricted', 'stop'], 'DO NOT RELEASE YET', keyless);
+  await assertFinding(
+      files.stable, /^amber .*may be outdated/, ['genuine', 'incomplete'], 'sign in as an officer', keyless);
   await browser.signIn(node, keyFile('BW', 'trader-BW-TRADER-01'));
   await browser.visit(`http://${node}/verify`);
   for (const path of files.voided) assert.equal(await verdictOn(path), verdicts.outdated);

@@ -295,7 +295,13 @@ TEST_F(EvidenceTest, TheHeadlineIsClearOnlyIfTheFileIsComplete) {
   for (int index = 0; index < whole.certificate().related_size(); ++index) {
     v1::CustodyEvidence evidence = whole;
     evidence.mutable_certificate()->mutable_related()->DeleteSubrange(index, 1);
-    EXPECT_EQ(headline(evidence), "incomplete") << whole.certificate().related(index).key();
+    // The files of earlier releases have no notes, and keep their headlines.
+    const std::string& key = whole.certificate().related(index).key();
+    const bool is_notes = key.starts_with("notes/");
+    EXPECT_EQ(headline(evidence), is_notes ? "clear" : "incomplete") << key;
+    EXPECT_EQ(verify_command(serialize_canonical(evidence)).text.contains("Not examined: attached notes"),
+              is_notes || key == "clock")
+        << key;
   }
   EXPECT_THAT(verify_command(serialize_canonical(evidence_for("BW-0000001"))).text,
               testing::ContainsRegex("NOT FULLY CHECKED: .*Not checked: incident reports; measures"));

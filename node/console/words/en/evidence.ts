@@ -50,6 +50,14 @@ export const evidenceTexts = {
   evidence_reserved_lacks: 'The file is unaltered, but not fully checked',
   evidence_reserved_lacks_text:
       'The file lacks records that could show further concerns. Download a new file from a participant’s website.',
+  evidence_reserved_node_stop: 'The file is unaltered, but this server says that the goods must be stopped',
+  evidence_reserved_node_stop_text: 'Do not release the goods. Read the result of this server’s check below.',
+  evidence_reserved_node_check: 'The file is unaltered, but this server found concerns',
+  evidence_reserved_node_check_text: 'The file does not show them. Read the result of this server’s check below.',
+  evidence_reserved_node_partial: 'The file is unaltered, but this server’s check is incomplete',
+  evidence_reserved_node_partial_text:
+      'This server did not give you a complete check, so there may be further concerns.',
+  evidence_node_check: 'This server’s check (without proof)',
   evidence_reserved_unusable: 'The file is unaltered, but the certificate is no longer valid for a shipment',
   evidence_reserved_conditions: 'The file is unaltered, but the certificate needs a further check',
   evidence_reserved_not_issued: 'The file shows that this certificate had not been issued',
@@ -148,8 +156,7 @@ export const evidenceTexts = {
   evidence_later:
       'Later events are not in the file. Since that time, a certificate may have been corrected or contested, or ' +
       'its goods may have been re-exported.',
-  evidence_scope: 'The file proves what the authorities recorded. It cannot prove that their statements are true. ' +
-      'It omits notes attached to certificates.',
+  evidence_scope: 'The file proves what the authorities recorded. It cannot prove that their statements are true.',
   evidence_replay: 'This file comes from a ledger that is for practice only. The dates in its records are simulated.',
   trust_recovery:
       'After a major failure, the ledger was restored on {time}. These participants approved the restoration: ' +

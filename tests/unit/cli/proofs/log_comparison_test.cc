@@ -41,6 +41,7 @@ class ComparedFile : public ::testing::Test {
   using Words = std::vector<std::string>;
   static constexpr const char* kKey = "certificate/BW-0000001";
   static constexpr const char* kServedProof = "node/v1/proof/certificate/BW-0000001?related=1";
+  static constexpr const char* kServedCheck = "node/v1/check?number=BW-0000001";
 
   struct Shown {
     int code{};
@@ -99,6 +100,8 @@ class ComparedFile : public ::testing::Test {
     save("node/v1/status", R"({"chain_id":"","progressing":true})");
     save(kServedProof, serialize_canonical(proof_of(log_)));
     save("node/v1/custody/BW-0000001?related=1", serialize_canonical(evidence_of(log_)));
+    // A node of release 0.5.0 has no list "not_examined". This one also calls every certificate valid.
+    save(kServedCheck, R"({"rows":[{"verdict":"valid","headline":"valid"}],"concerns":[],"unchecked":[]})");
   }
   [[nodiscard]] Shown verify(const std::string& file, const std::string& tiles = "", Words words = {}) const {
     words.insert(words.begin(), {"--home", path(""), "verify", path(file)});
@@ -295,6 +298,23 @@ TEST_F(ComparedFile, ANodeCannotHideAChange) {
   other_.add_block({other_.issue("BW-0000002")});
   save(kServedProof, serialize_canonical(proof_of(other_)));
   EXPECT_EQ(verify("proof", "node")["/comparison/status"], "fork");
+}
+
+TEST_F(ComparedFile, AnUnusableCheckIsNeverValid) {
+  save_files(log_);
+  publish();
+  EXPECT_EQ(verify("proof", "node")["/paper/not_examined/0"], "comparisons");
+  for (const char* response : {"", "{}", R"({"rows":[7],"concerns":[],"unchecked":[]})",
+                               R"({"rows":[{"headline":"valid"}],"concerns":[7],"unchecked":[]})"}) {
+    save(kServedCheck, response);
+    const Shown shown = verify("proof", "node");
+    EXPECT_EQ(shown.code, 0);
+    EXPECT_EQ(shown["/paper/headline"], "cannot_tell");
+    EXPECT_THAT(shown.text, AllOf(HasSubstr("CANNOT TELL: The check failed"), Not(HasSubstr("VALID"))));
+    EXPECT_EQ(verify("evidence", "node")["/headline"], "incomplete");
+  }
+  save(kServedCheck, R"({"rows":[{"headline":"of_newer_release"}],"concerns":[],"unchecked":[]})");
+  EXPECT_EQ(verify("proof", "node")["/paper/headline"], "of_newer_release");
 }
 
 TEST_F(ComparedFile, RecordsThatANodeOmitsAreRequestedOneByOne) {
