@@ -4,7 +4,7 @@ import {createHash, generateKeyPairSync, sign} from 'node:crypto';
 
 import {importConsole, rememberSignatures} from '../support/console_modules.mjs';
 
-export const {computeChain, readGenesis, verifyEvidence, verifySingleProof} = await importConsole(
+export const {caveatOfState, computeChain, readGenesis, verifyEvidence, verifySingleProof} = await importConsole(
     ['proof/evidence', 'proof/proof', 'proof/single_proof'], `${rememberSignatures} export {computeChain};`);
 
 export function varint(value) {
