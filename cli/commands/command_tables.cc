@@ -34,6 +34,7 @@
 #include "node/tables/dollars/readable_totals.h"
 #include "node/tables/dollars/unknown_dollars.h"
 #include "node/tables/named_cells.h"
+#include "node/tables/omitted_concerns.h"
 #include "node/tables/origins/origin_filters.h"
 #include "node/tables/origins/readable_origins.h"
 #include "node/tables/query.h"
@@ -324,10 +325,11 @@ void advise_holding_stopped_goods(const ListedConcerns& concerns, const std::vec
 void print_with_concerns(const Context& context, const TableOptions& options, const std::string& table,
                          QueryResult result, std::string_view empty_message) {
   const std::vector<std::string> ids = assessed_ids_of(table, result);
+  const bool lists_goods = std::ranges::any_of(ids, [](const std::string& id) { return !id.empty(); });
   ListedConcerns concerns(context);
   if (options.file.empty())
     concerns.fetch(ids);
-  else if (table == tables::kCheck)
+  else if (lists_goods && context.options.json)
     context.err << kConcernsNeedNode;
   if (context.options.json) {
     const std::vector<std::string> lines = tables::to_json_lines(result);
@@ -346,7 +348,7 @@ void print_with_concerns(const Context& context, const TableOptions& options, co
     for (std::size_t row = 0; row < ids.size(); ++row) result.rows[row].push_back({concerns.summary(ids[row])});
   }
   print_explained(context, options, table, result, empty_message);
-  if (!options.file.empty() && std::ranges::any_of(ids, [](const std::string& id) { return !id.empty(); }))
+  if (!options.file.empty() && lists_goods)
     context.out << "This list does not show concerns, because it was read from a file.\n";
 }
 
@@ -458,11 +460,15 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   return ExitCode::kOk;
 }
 
-/// Runs the command `query`. The note on omitted goods comes last, so that a long result does not hide it.
-ExitCode query_any_table(const Context& context, const TableOptions& options) {
-  const ExitCode outcome = run_query(context, options, "", "");
-  const auto query = build_query(options, "");
+/// Like run_query(), and then warns of what the result omits. That comes last, so that a long result does not hide it.
+ExitCode run_query_and_warn(const Context& context, const TableOptions& options, std::string_view column,
+                            std::string_view empty_message) {
+  const ExitCode outcome = run_query(context, options, column, empty_message);
+  const auto query = build_query(options, column);
   if (outcome != ExitCode::kOk || !query) return outcome;
+  const bool is_export = options.csv || !options.workbook.empty() || (options.is_trace && context.options.json);
+  if (is_export && tables::omits_concerns(query->table)) context.err << tables::kConcernsOmitted << '\n';
+  if (query->table == tables::kCheck && !options.file.empty()) context.err << kConcernsNeedNode;
   if (const auto omitted = tables::omitted_goods(*query)) context.err << "NOTE: " << omitted->text << '\n';
   return outcome;
 }
@@ -523,7 +529,7 @@ void add_table_commands(CLI::App& app, Context& context) {
           if (!id) return context.report(id.error());
           options->subject = *id;
         }
-        return run_query(context, *options, shortcut.column, shortcut.empty_message);
+        return run_query_and_warn(context, *options, shortcut.column, shortcut.empty_message);
       };
     });
   }
@@ -539,8 +545,9 @@ void add_table_commands(CLI::App& app, Context& context) {
                    "Save the certificates in this new Excel workbook (only for the tables certificates and parcels)")
       ->type_name("FILE")
       ->excludes("--csv", "--limit", "--offset", "--tables");
-  command->callback(
-      [&context, options] { context.action = [&context, options] { return query_any_table(context, *options); }; });
+  command->callback([&context, options] {
+    context.action = [&context, options] { return run_query_and_warn(context, *options, "", ""); };
+  });
 }
 
 }  // namespace kimberlite::cli

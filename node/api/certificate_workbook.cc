@@ -16,6 +16,7 @@
 #include "node/registers/export/ledger_download.h"
 #include "node/registers/export/typed_sheet.h"
 #include "node/tables/named_cells.h"
+#include "node/tables/omitted_concerns.h"
 #include "node/tables/row_filter.h"
 #include "node/tables/rows.h"
 #include "proto/text/countries.h"
@@ -219,7 +220,8 @@ Result<CertificateWorkbook> certificate_workbook(tables::Database& database, con
     database.cancel_after(kWorkbookBatchTimeout);
     return workbook_rows(statement, columns, count, request);
   };
-  TRY_ASSIGN(auto bytes, registers::write_typed_sheet("Certificates", typed, next_rows, request.scratch_folder));
+  TRY_ASSIGN(auto bytes, registers::write_typed_sheet("Certificates", typed, next_rows, request.scratch_folder,
+                                                      tables::kConcernsOmitted));
   return CertificateWorkbook{std::move(bytes), std::move(as_of)};
 }
 

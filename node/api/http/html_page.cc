@@ -6,6 +6,7 @@
 
 #include "node/tables/anomaly_figures.h"
 #include "node/tables/named_cells.h"
+#include "node/tables/omitted_concerns.h"
 #include "node/tables/origins/origin_filters.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -224,6 +225,7 @@ std::string table_page(std::string_view network_name, const tables::Query& query
   body += "</p>\n";
   if (const auto omitted = tables::omitted_goods(query)) body += "<p>" + escape_html(omitted->text) + "</p>\n";
   if (result.rows.empty()) return html_page(title_of(query.table), body + "<p>No rows match this query.</p>\n");
+  if (tables::omits_concerns(query.table)) body += "<p>" + escape_html(tables::kConcernsOmitted) + "</p>\n";
   if (has_confidential_values && has_empty_dollars(result))
     body += "<p>Values are confidential on this network. An empty amount in US dollars does not mean zero.</p>\n";
   const std::size_t section = tables::column_index(result, kSection);

@@ -30,6 +30,7 @@
 #include "node/runtime/daemon/tables_state.h"
 #include "node/tables/csv.h"
 #include "node/tables/named_cells.h"
+#include "node/tables/omitted_concerns.h"
 #include "node/tables/row_filter.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -336,6 +337,8 @@ Result<ApiResponse> handle_table_query(const HttpBackend& backend, const ApiRequ
   const TableWait wait = requested_wait(backend, query, std::chrono::milliseconds(request.table_wait_ms));
   auto response = run_table_query(backend, reader, query, wait);
   if (!response) return error_response(table_error(backend, response.error()));
+  if (response->status == 200 && query.format != Format::kAtom && tables::omits_concerns(query.table))
+    response->headers.emplace_back("Kimberlite-Concerns", "omitted");
   // The conditions are not logged, because they can hold a price or a name.
   if (response->status == 200 && (is_csv(query) || query.format == Format::kXlsx))
     log_download(backend, reader, query.table + (is_csv(query) ? ".csv" : ".xlsx"));

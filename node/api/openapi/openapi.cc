@@ -42,10 +42,11 @@ constexpr std::string_view kOrderParameters = "order after sums";
 
 constexpr std::array kOperations{
     Operation{"listTables", "get", "/v1/", "List the tables and their columns", "", "", "TableList"},
-    Operation{"queryTable", "get", "/v1/{table}",
-              "Query or download any table. Its format is json, csv, sheet or html, or atom for today, or xlsx for "
-              "certificates and parcels",
-              "", "", "Rows"},
+    Operation{
+        "queryTable", "get", "/v1/{table}",
+        "Query or download any table. Its format is json, csv, sheet or html, or atom for today, or xlsx for "
+        "certificates and parcels. Rows have no concerns, as the header Kimberlite-Concerns states for lists of goods",
+        "", "", "Rows"},
     Operation{"checkCertificate", "get", "/v1/check",
               "Check whether a certificate is genuine and currently valid for shipment, by its printed number or by "
               "the id of its record, such as AO-0000123-IN. The token in a receipt's QR code also reveals the "

@@ -86,6 +86,15 @@ lxw_format* add_aligned_format(lxw_workbook* book, CellType type) {
   return format;
 }
 
+/// Shows a text without a cell, because a further row or sheet would disturb the programs that read the workbook.
+void add_sheet_notice(lxw_worksheet* sheet, std::string text) {
+  lxw_data_validation prompt{};
+  prompt.validate = LXW_VALIDATION_TYPE_ANY;
+  prompt.input_message = text.data();
+  worksheet_data_validation_cell(sheet, 0, 0, &prompt);
+  worksheet_set_footer(sheet, text.c_str());
+}
+
 class SheetFiller {
  public:
   SheetFiller(lxw_workbook* book, lxw_worksheet* sheet, const std::vector<TypedColumn>& columns) : sheet_(sheet) {
@@ -186,7 +195,7 @@ bool is_whole_workbook(std::string_view bytes, std::size_t cells) {
 
 Result<std::string> write_typed_sheet(const std::string& name, const std::vector<TypedColumn>& columns,
                                       const std::function<Result<TypedRows>()>& next_rows,
-                                      const std::filesystem::path& scratch_folder) {
+                                      const std::filesystem::path& scratch_folder, std::string_view notice) {
   // The library calls functions that are not thread-safe. One writer also bounds the use of memory, disk and CPU.
   static std::binary_semaphore writer(1);
   if (!writer.try_acquire_for(kWriterWaitMax))
@@ -210,6 +219,7 @@ Result<std::string> write_typed_sheet(const std::string& name, const std::vector
     lxw_workbook_free(book);
     return workbook_not_written();
   }
+  if (!notice.empty()) add_sheet_notice(sheet, std::string(notice));
   const Result<std::size_t> cells = SheetFiller(book, sheet, columns).fill(next_rows);
   // Only closing releases the temporary files, so a failed workbook is closed too.
   const lxw_error closed = workbook_close(book);

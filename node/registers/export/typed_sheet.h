@@ -35,13 +35,14 @@ struct TypedColumn {
 using TypedRows = std::vector<std::vector<std::string>>;
 
 /// Returns the bytes of a workbook. Calls `next_rows` until it returns no rows, and keeps only those rows in memory.
-/// The others wait in unnamed files in `scratch_folder`, which must be as private as the cells. Fails like `next_rows`,
-/// or with:
+/// The others wait in unnamed files in `scratch_folder`, which must be as private as the cells. A `notice` has at most
+/// 250 characters and no "&", and appears beside the first heading and on each printed page. Fails like `next_rows`, or
+/// with:
 /// - BAD_REQUEST if a cell or the sheet is too large.
 /// - OVERLOADED if other workbooks keep the process busy.
 /// - UNAVAILABLE if the workbook cannot be written completely, as on a full disk.
 Result<std::string> write_typed_sheet(const std::string& name, const std::vector<TypedColumn>& columns,
                                       const std::function<Result<TypedRows>()>& next_rows,
-                                      const std::filesystem::path& scratch_folder);
+                                      const std::filesystem::path& scratch_folder, std::string_view notice = {});
 
 }  // namespace kimberlite::registers

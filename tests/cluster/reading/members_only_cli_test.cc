@@ -39,7 +39,8 @@ TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
   const auto rows = [&](const std::string& who, const std::string& table) {
     const auto printed = as(who, {"query", table, "--csv"});
     EXPECT_EQ(printed.exit_code, 0) << printed.output;
-    return std::ranges::count(printed.output, '\n') - 1;
+    EXPECT_TRUE(printed.output.contains("\nConcerns were not checked")) << printed.output;
+    return std::ranges::count(printed.output, '\n') - 2;  // The heading and that warning are no rows.
   };
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return rows("EC", "certificates") == 1; }))
       << "the tables must catch up with the log";

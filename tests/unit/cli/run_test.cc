@@ -508,6 +508,10 @@ TEST_F(LogFilesTest, OnlyTextOutputUsesDisplayNames) {
   const Outcome check = run_with({"query", "check", "number=BW-0000001", "--tables", tables});
   EXPECT_THAT(check.out, StartsWith("number   BW-0000001\ngenuine  yes\n"));
   EXPECT_THAT(check.err, HasSubstr("Concerns were not checked"));
+  for (const char* table : {"check", "parcels"})
+    for (const char* format : {"--csv", "--json"})
+      EXPECT_THAT(run_with({"query", table, "number=BW-0000001", format, "--tables", tables}).err,
+                  StartsWith("Concerns were not checked"));
 }
 
 TEST_F(LogFilesTest, EmptyQueryResultPrintsMessage) {
