@@ -450,7 +450,10 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
     context.out << tables::to_csv(*result);
   else
     print_with_concerns(context, options, query->table, *result, options.offset ? "" : empty_message);
-  if (!options.csv && !context.options.json) context.out << tables::origin_range_line(*query, *result);
+  if (!options.csv && !context.options.json) {
+    context.out << tables::origin_range_line(*query, *result);
+    for (const std::string& line : tables::flow_summary_lines(*result)) context.out << printable(line) << '\n';
+  }
   if (options.table == "today" && column == "participant" && !options.subject.empty() && options.office.empty() &&
       !options.csv && !context.options.json)
     print_root_key_uses(context, options);

@@ -15,10 +15,6 @@ namespace {
 /// Totals stop here, so that many certificates of the largest weight cannot overflow them.
 constexpr std::int64_t kFlowMaxCenticarats = std::numeric_limits<std::int64_t>::max() / 2;
 
-void add_to_flow(std::int64_t& total, std::int64_t centicarats) {
-  total = std::min(total + centicarats, kFlowMaxCenticarats);
-}
-
 /// Adds shipments to their routes. It reuses its lists, because allocating them would take longer than filling them.
 class FlowAdder {
  public:
@@ -78,6 +74,10 @@ class FlowAdder {
 
 }  // namespace
 
+void add_to_flow(std::int64_t& total, std::int64_t centicarats) {
+  total = std::min(total + centicarats, kFlowMaxCenticarats);
+}
+
 Result<OriginFlows> sum_origin_flows(const TradeGraph& graph, const std::vector<std::optional<Shipment>>& shipments,
                                      const TradeLimits& limits) {
   OriginFlows flows;
@@ -95,6 +95,11 @@ Result<OriginFlows> sum_origin_flows(const TradeGraph& graph, const std::vector<
     const Shipment& shipment = shipments[record].value();
     if (shipment.route >= flows.routes.size()) flows.routes.resize(shipment.route + 1);
     adder.add(mixture, shipment.is_confirmed, flows.routes[shipment.route]);
+    if (shipment.is_presented_twice) {
+      std::vector<OriginFlow> own;
+      adder.add(mixture, shipment.is_confirmed, own);
+      for (const OriginFlow& flow : own) flows.presented_twice.push_back({record, flow.origin, flow.centicarats});
+    }
     if (adder.flow_count() > limits.flow_rows) return too_many_shares(limits.flow_rows, "rows");
     return {};
   };

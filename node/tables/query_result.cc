@@ -24,6 +24,41 @@ boost::json::object object_of(const QueryResult& result, const std::vector<Query
   return object;
 }
 
+constexpr std::pair<const char*, std::int64_t FlowSummary::*> kSummaryFigures[] = {
+    {"all_centicarats", &FlowSummary::all_centicarats},
+    {"unknown_centicarats", &FlowSummary::unknown_centicarats},
+    {"unknown_basis_points", &FlowSummary::unknown_basis_points},
+    {"possibly_unknown_centicarats", &FlowSummary::possibly_unknown_centicarats},
+    {"presented_twice_centicarats", &FlowSummary::presented_twice_centicarats},
+    {"presented_twice_certificates", &FlowSummary::presented_twice_certificates},
+};
+constexpr const char* kSummaryIds = "presented_twice_ids";
+
+boost::json::object flow_summary_to_json(const FlowSummary& summary) {
+  boost::json::object object;
+  for (const auto& [name, member] : kSummaryFigures) object[name] = summary.*member;
+  object[kSummaryIds] = boost::json::value_from(summary.presented_twice_ids);
+  return object;
+}
+
+/// Returns nullopt if `json` has another shape.
+std::optional<FlowSummary> flow_summary_from_json(const boost::json::value& json) {
+  if (!json.is_object()) return std::nullopt;
+  FlowSummary summary;
+  for (const auto& [name, member] : kSummaryFigures) {
+    const boost::json::value* figure = json.get_object().if_contains(name);
+    if (figure == nullptr || !figure->is_int64() || figure->get_int64() < 0) return std::nullopt;
+    summary.*member = figure->get_int64();
+  }
+  const boost::json::value* ids = json.get_object().if_contains(kSummaryIds);
+  if (ids == nullptr || !ids->is_array()) return std::nullopt;
+  for (const boost::json::value& id : ids->get_array()) {
+    if (!id.is_string()) return std::nullopt;
+    summary.presented_twice_ids.emplace_back(id.get_string());
+  }
+  return summary;
+}
+
 }  // namespace
 
 std::vector<std::string> to_json_lines(const QueryResult& result) {
@@ -41,6 +76,7 @@ std::string to_json(const QueryResult& result) {
   if (result.height != 0) object["height"] = result.height;
   if (!result.time.empty()) object["time"] = result.time;
   if (!result.omits.empty()) object["omits"] = result.omits;
+  if (result.summary) object["summary"] = flow_summary_to_json(*result.summary);
   return boost::json::serialize(object);
 }
 
@@ -64,6 +100,10 @@ Result<QueryResult> query_result_from_json(std::string_view json) {
   if (next != nullptr && next->is_string()) result.next = next->as_string();
   if (height != nullptr && height->is_number()) result.height = height->to_number<std::uint64_t>(error);
   if (time != nullptr && time->is_string()) result.time = time->as_string();
+  if (const boost::json::value* summary = read.as_object().if_contains("summary")) {
+    result.summary = flow_summary_from_json(*summary);
+    if (!result.summary) return wrong();
+  }
   for (const boost::json::value& column : columns->as_array()) {
     if (!column.is_string()) return wrong();
     result.columns.emplace_back(column.as_string());

@@ -3,10 +3,12 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "node/tables/origins/flow_summary.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::tables {
@@ -31,6 +33,8 @@ struct QueryResult {
   std::string time = {};          ///< The ledger time at that height.
   std::string stale_reason = {};  ///< Why the node may be missing final blocks. Empty if it seems up to date.
   std::string omits = {};         ///< The code of omitted_goods(), if any. It is not parsed from JSON.
+  /// Only for `origin_flows`. A node of release 0.5.0 sends none.
+  std::optional<FlowSummary> summary = {};
 };
 
 /// Returns the result as a JSON object: {"columns": ["number", ...], "rows": [{"number": "BW-0000001", ...}], "more":

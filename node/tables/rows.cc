@@ -445,15 +445,17 @@ Result<Rows> Rows::open(Database& database, Query query, const Visibility& visib
     number != nullptr ? statement->bind(next++, *number)
                       : statement->bind(next++, std::string_view(std::get<std::string>(value)));
   }
+  TradeRows trade;
   if (computed != nullptr) {
-    TRY_ASSIGN(auto source, compute_trade_rows(database, *computed, query));
-    RowSource::bind(*statement, 0, std::move(source));
+    TRY_ASSIGN(trade, compute_trade_rows(database, *computed, query));
+    RowSource::bind(*statement, 0, std::move(trade.source));
     database.cancel_after(kQueryTimeout);  // The calculation has its own limits.
   }
   // Fetch one extra row to detect whether another page follows.
   statement->bind(next, query.limit == kAllRows ? -1 : static_cast<std::int64_t>(query.limit) + 1);
   statement->bind(next + 1, static_cast<std::int64_t>(query.offset));
   auto all = rows(std::move(statement), std::move(builder.cursor_columns));
+  if (all) all->summary_ = std::move(trade.summary);
   if (!all || all->has_pending_row_ || all->query_.offset > 0 || !all->query_.after.empty()) return all;
   TRY(check_empty_result(database, all->query_, columns));
   return all;
@@ -465,6 +467,7 @@ Result<QueryResult> Rows::next(std::size_t count) {
   result.height = static_cast<std::uint64_t>(as_of_.number(0));
   result.time = as_of_.text(1);
   if (const auto omitted = omitted_goods(query_)) result.omits = omitted->code;
+  result.summary = summary_;
   const int columns = statement_.columns();
   for (int column = 0; column < columns; ++column)
     if (access_[column] != ColumnAccess::kAbsent) result.columns.push_back(statement_.name(column));

@@ -3,9 +3,11 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <utility>
 #include <vector>
 
+#include "node/tables/origins/flow_summary.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
 #include "node/tables/search.h"
@@ -49,6 +51,7 @@ class Rows {
   std::vector<std::size_t> cursor_columns_;  ///< The columns that identify a row's position for paging. May be empty.
   bool has_pending_row_{};                   ///< True if `statement_` is on a row that has not been returned yet.
   std::vector<ColumnAccess> access_;         ///< One entry for each column of `statement_`.
+  std::optional<FlowSummary> summary_;
 };
 
 /// Runs a query without access checks, and returns one page of rows. Fails like Rows::open().

@@ -8,6 +8,7 @@
 #include "node/tables/named_cells.h"
 #include "node/tables/omitted_concerns.h"
 #include "node/tables/origins/origin_filters.h"
+#include "node/tables/origins/readable_origins.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 
@@ -224,6 +225,7 @@ std::string table_page(std::string_view network_name, const tables::Query& query
   }
   body += "</p>\n";
   if (const auto omitted = tables::omitted_goods(query)) body += "<p>" + escape_html(omitted->text) + "</p>\n";
+  for (const std::string& line : tables::flow_summary_lines(result)) body += "<p>" + escape_html(line) + "</p>\n";
   if (result.rows.empty()) return html_page(title_of(query.table), body + "<p>No rows match this query.</p>\n");
   if (tables::omits_concerns(query.table)) body += "<p>" + escape_html(tables::kConcernsOmitted) + "</p>\n";
   if (has_confidential_values && has_empty_dollars(result))

@@ -218,12 +218,12 @@ Result<Followed> followed_by(Database& database, const Query& query) {
   return Followed{Followed::Kind::kArea, subject.value, places.front().value};
 }
 
-Result<std::unique_ptr<RowSource>> holding_rows(Database& database, const Query& query) {
+Result<TradeRows> holding_rows(Database& database, const Query& query) {
   TRY_ASSIGN(const Followed followed, followed_by(database, query));
   TRY_ASSIGN(auto read, read_trade_and_stock(database, followed));
   auto rows = std::make_unique<HoldingRows>(std::move(read.first), std::move(read.second));
   TRY(rows->find(database, followed));
-  return rows;
+  return TradeRows{std::move(rows)};
 }
 
 }  // namespace

@@ -1,4 +1,5 @@
 // Computes the table `origin_flows`.
+#include <absl/numeric/int128.h>
 #include <absl/strings/str_split.h>
 
 #include <algorithm>
@@ -7,12 +8,14 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "node/custody/origin_flows.h"
 #include "node/custody/shares.h"
 #include "node/tables/custody/trade_tables.h"
 #include "node/tables/custody/whole_trade.h"
+#include "node/tables/origins/flow_summary.h"
 #include "proto/base/text_normalization.h"
 
 namespace kimberlite::tables {
@@ -38,18 +41,15 @@ struct RouteFlows {
   std::vector<std::string> inputs;  ///< The block and the conditions that determine the other members.
   FlowRoutes routes = {};
   custody::OriginFlows flows = {};
+  std::map<std::size_t, std::string> presented_twice = {};  ///< The ids of those shipments, by their record.
 };
 
 class OriginFlowRows final : public RowSource {
  public:
-  /// Keeps the flows whose origin has all of `origins`.
+  /// Keeps the flows whose origin is marked in `is_shown`.
   OriginFlowRows(std::shared_ptr<const RouteFlows> all, const PartialQuarters& partial,
-                 const std::vector<std::string>& origins)
+                 const std::vector<bool>& is_shown)
       : all_(std::move(all)) {
-    std::vector<bool> is_shown;
-    for (const std::string& name : all_->flows.origins)
-      is_shown.push_back(
-          std::ranges::all_of(origins, [&](const std::string& one) { return custody::share_has_origin(name, one); }));
     for (const auto& [route, number] : all_->routes) {
       const auto last = partial.find(route.exporter);
       const bool is_partial = last != partial.end() && route.quarter <= last->second;
@@ -140,6 +140,53 @@ std::vector<std::optional<custody::Shipment>> select_shipments(const WholeTrade&
   return shipments;
 }
 
+/// Marks the shipments whose number was presented twice, and returns their ids by record.
+Result<std::map<std::size_t, std::string>> mark_presented_twice(
+    Database& database, WholeTrade& trade, std::vector<std::optional<custody::Shipment>>& shipments) {
+  TRY_ASSIGN(Statement rows, database.prepare("SELECT key FROM main.duplicate_certificates"));
+  std::map<std::size_t, std::string> ids;
+  auto more = rows.step();
+  for (; more && *more; more = rows.step()) {
+    const std::size_t record = trade.keys.number_of(rows.text_view(0));
+    if (record >= shipments.size()) continue;
+    if (auto& shipment = shipments[record]) shipment->is_presented_twice = true;
+    ids.emplace(record, rows.text(0));
+  }
+  TRY(more);
+  return ids;
+}
+
+/// `is_shown` marks the origins that the query selects.
+FlowSummary summarize_flows(const RouteFlows& all, const std::vector<bool>& is_shown) {
+  constexpr int kWholeBasisPoints = 10'000;
+  std::vector<std::int64_t> by_origin(all.flows.origins.size());
+  for (const auto& route : all.flows.routes)
+    for (const custody::OriginFlow& flow : route) custody::add_to_flow(by_origin[flow.origin], flow.centicarats);
+  FlowSummary summary;
+  for (std::size_t origin = 0; origin < by_origin.size(); ++origin) {
+    const std::string& name = all.flows.origins[origin];
+    custody::add_to_flow(summary.all_centicarats, by_origin[origin]);
+    if (name == custody::kUnknownShare)
+      custody::add_to_flow(summary.unknown_centicarats, by_origin[origin]);
+    else if (custody::share_has_origin(name, custody::kUnknownShare))
+      custody::add_to_flow(summary.possibly_unknown_centicarats, by_origin[origin]);
+  }
+  if (const std::int64_t whole = summary.all_centicarats; whole > 0)
+    summary.unknown_basis_points =
+        static_cast<std::int64_t>((absl::uint128(summary.unknown_centicarats) * kWholeBasisPoints + whole / 2) / whole);
+
+  std::set<std::string> ids;
+  for (const custody::ShippedShare& share : all.flows.presented_twice) {
+    if (!is_shown[share.origin]) continue;
+    custody::add_to_flow(summary.presented_twice_centicarats, share.centicarats);
+    ids.insert(all.presented_twice.at(share.record));
+  }
+  summary.presented_twice_certificates = static_cast<std::int64_t>(ids.size());
+  summary.presented_twice_ids.assign(ids.begin(), ids.end());
+  summary.presented_twice_ids.resize(std::min(ids.size(), kFlowSummaryIdsMax));
+  return summary;
+}
+
 Result<PartialQuarters> read_partial_quarters(Database& database) {
   TRY_ASSIGN(Statement rows, database.prepare("SELECT code, last_quarter FROM partial_coverage"));
   PartialQuarters quarters;
@@ -162,14 +209,16 @@ Result<std::shared_ptr<const RouteFlows>> route_flows(Database& database, const 
                            {condition.column, std::to_string(static_cast<int>(condition.kind)), condition.value});
   if (last && last->inputs == result.inputs) return last;
   last.reset();
-  TRY_ASSIGN(const WholeTrade trade, read_international_trade(database));
-  TRY_ASSIGN(result.flows, custody::sum_origin_flows(trade.graph, select_shipments(trade, query, result.routes)));
+  TRY_ASSIGN(WholeTrade trade, read_international_trade(database));
+  auto shipments = select_shipments(trade, query, result.routes);
+  TRY_ASSIGN(result.presented_twice, mark_presented_twice(database, trade, shipments));
+  TRY_ASSIGN(result.flows, custody::sum_origin_flows(trade.graph, shipments));
   auto shared = std::make_shared<const RouteFlows>(std::move(result));
   if (trade.facts.size() >= kRecordsOfKeptFlowsMin) last = shared;
   return shared;
 }
 
-Result<std::unique_ptr<RowSource>> origin_flow_rows(Database& database, const Query& query) {
+Result<TradeRows> origin_flow_rows(Database& database, const Query& query) {
   std::vector<std::string> origins;
   for (const Condition& condition : query.conditions) {
     if (condition.column != "origin") continue;
@@ -178,9 +227,13 @@ Result<std::unique_ptr<RowSource>> origin_flow_rows(Database& database, const Qu
       origins.push_back(std::move(origin));
     }
   }
-  TRY_ASSIGN(auto flows, route_flows(database, query));
+  TRY_ASSIGN(const auto flows, route_flows(database, query));
   TRY_ASSIGN(const PartialQuarters partial, read_partial_quarters(database));
-  return std::make_unique<OriginFlowRows>(std::move(flows), partial, origins);
+  std::vector<bool> is_shown;
+  for (const std::string& name : flows->flows.origins)
+    is_shown.push_back(
+        std::ranges::all_of(origins, [&](const std::string& one) { return custody::share_has_origin(name, one); }));
+  return TradeRows{std::make_unique<OriginFlowRows>(flows, partial, is_shown), summarize_flows(*flows, is_shown)};
 }
 
 }  // namespace

@@ -43,7 +43,7 @@ bool is_trade_argument(const Query& query, const Condition& condition) {
   return table != nullptr && std::ranges::count(table->arguments, condition.column) != 0;
 }
 
-Result<std::unique_ptr<RowSource>> compute_trade_rows(Database& database, const TradeTable& table, const Query& query) {
+Result<TradeRows> compute_trade_rows(Database& database, const TradeTable& table, const Query& query) {
   for (const Condition& condition : query.conditions)
     if (is_trade_argument(query, condition) && (condition.kind != Condition::Kind::kEquals || condition.value.empty()))
       return fail(Reason::BAD_REQUEST, condition.column, "must be one value, and cannot be empty or a range",

@@ -3,17 +3,24 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "node/tables/columns.h"
+#include "node/tables/origins/flow_summary.h"
 #include "node/tables/query.h"
 #include "node/tables/sqlite.h"
 #include "node/tables/writing/row_source.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::tables {
+
+struct TradeRows {
+  std::unique_ptr<RowSource> source;
+  std::optional<FlowSummary> summary = {};
+};
 
 struct TradeTable {
   struct Column {
@@ -29,7 +36,7 @@ struct TradeTable {
   std::string_view name;
   std::vector<Column> columns;
   std::vector<std::string_view> arguments;  ///< The conditions that `rows` applies, and that SQL must skip.
-  Result<std::unique_ptr<RowSource>> (*rows)(Database& database, const Query& query){};
+  Result<TradeRows> (*rows)(Database& database, const Query& query){};
 };
 
 /// The carats of each origin by quarter, exporter and importer.
@@ -44,7 +51,7 @@ bool is_trade_argument(const Query& query, const Condition& condition);
 
 /// Computes the rows. It waits for other threads' calls, so that the memory limits hold for the whole process. Fails
 /// with BAD_REQUEST or NOT_FOUND for a wrong argument, and like read_international_trade() and visit_mixtures().
-Result<std::unique_ptr<RowSource>> compute_trade_rows(Database& database, const TradeTable& table, const Query& query);
+Result<TradeRows> compute_trade_rows(Database& database, const TradeTable& table, const Query& query);
 
 /// Returns a territory's code or "unknown", given in any letter case. Fails with BAD_REQUEST for any other text.
 Result<std::string> parse_followed_origin(std::string_view text);

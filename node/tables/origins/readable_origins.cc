@@ -2,10 +2,12 @@
 
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <iterator>
 #include <limits>
 #include <optional>
 #include <string>
@@ -13,6 +15,7 @@
 #include "node/facts/phase.h"
 #include "node/tables/custody/trade_tables.h"
 #include "node/tables/named_cells.h"
+#include "node/tables/origins/flow_summary.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::tables {
@@ -111,6 +114,26 @@ std::string origin_range_line(const Query& query, const QueryResult& result) {
   return absl::StrCat("Origin ", *origin, " in the rows shown: ", format_hundredths_grouped(*most - *grouped),
                       " ct, and up to ", format_hundredths_grouped(*grouped), " ct more in undivided groups (at most ",
                       format_hundredths_grouped(*most), " ct).\n");
+}
+
+std::vector<std::string> flow_summary_lines(const QueryResult& result) {
+  if (!result.summary || result.summary->all_centicarats == 0) return {};
+  const FlowSummary& summary = *result.summary;
+  std::string unknown =
+      absl::StrCat("Unknown origin on the selected routes: ", format_hundredths_grouped(summary.unknown_centicarats),
+                   " ct (", format_hundredths(summary.unknown_basis_points), "% of all ",
+                   format_hundredths_grouped(summary.all_centicarats), " ct)");
+  if (summary.possibly_unknown_centicarats > 0)
+    absl::StrAppend(&unknown, ", and up to ", format_hundredths_grouped(summary.possibly_unknown_centicarats),
+                    " ct more in undivided groups");
+  std::vector<std::string> lines{unknown + "."};
+  if (summary.presented_twice_certificates == 0) return lines;
+  const std::int64_t unnamed = summary.presented_twice_certificates - std::ssize(summary.presented_twice_ids);
+  lines.push_back(absl::StrCat(
+      "PRESENTED TWICE: ", format_hundredths_grouped(summary.presented_twice_centicarats),
+      " ct are on certificates that share their number with another, so goods may count twice: ",
+      absl::StrJoin(summary.presented_twice_ids, ", "), unnamed > 0 ? absl::StrCat(" and ", unnamed, " more.") : "."));
+  return lines;
 }
 
 }  // namespace kimberlite::tables

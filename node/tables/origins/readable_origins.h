@@ -18,4 +18,8 @@ std::vector<std::string_view> make_origins_readable(std::string_view table, Quer
 /// no carats are in groups.
 std::string origin_range_line(const Query& query, const QueryResult& result);
 
+/// Returns sentences on the goods of unknown origin, and on any numbers that were presented twice. Returns none if the
+/// result has no summary, or if nothing was shipped.
+std::vector<std::string> flow_summary_lines(const QueryResult& result);
+
 }  // namespace kimberlite::tables

@@ -8,6 +8,7 @@
 
 #include "cli/run.h"
 #include "node/tables/custody/whole_trade.h"
+#include "node/tables/origins/flow_summary.h"
 #include "tests/unit/custody/custody_ledger.h"
 #include "tests/unit/rules_5/correction_events.h"
 #include "tests/unit/rules_5/stock_events.h"
@@ -16,6 +17,7 @@ namespace kimberlite::tables {
 namespace {
 
 using testing::ElementsAre;
+using testing::FieldsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::StartsWith;
@@ -30,6 +32,12 @@ class FlowsTest : public CustodyLedgerTest {
   Lines holdings(const std::string& conditions) {
     return lines("holdings?" + conditions,
                  {"record", "centicarats", "passed_on_centicarats", "written_off_centicarats", "left_centicarats"});
+  }
+  /// Returns the summary as a client gets it.
+  FlowSummary summary(const std::string& conditions) {
+    Database database = open_as(ledger_.file(), {access::AccessScope::kEverything});
+    const QueryResult result = run_query(database, parse_query("origin_flows?" + conditions).value()).value();
+    return query_result_from_json(to_json(result)).value().summary.value();
   }
   std::string printed(const std::string& table, const std::string& condition) {
     std::ostringstream out;
@@ -76,6 +84,31 @@ TEST_F(FlowsTest, FollowsACorrectedSourceAndADuplicateFromPaper) {
   EXPECT_THAT(flows("importer=AE"), ElementsAre("AO|AE|AO|700"));
   by("AE", ledger::void_record("AO-0000123-AE"));
   EXPECT_THAT(flows("importer=AE"), IsEmpty());
+}
+
+TEST_F(FlowsTest, StatesTheUnknownPartForEveryOriginAndPage) {
+  mix();
+  for (const std::string rest : {"", "&origin=BW", "&origin=ZW", "&limit=1&offset=1", "&sums="})
+    EXPECT_THAT(summary("importer=IN" + rest), FieldsAre(100'000, 15'000, 1'500, 5'000, 0, 0, IsEmpty())) << rest;
+  EXPECT_EQ(summary("exporter=BW").unknown_centicarats, 0);
+  EXPECT_EQ(summary("quarter.from=2007Q2").all_centicarats, 0);
+  EXPECT_THAT(printed("origin_flows", "importer=IN"),
+              HasSubstr("150.00 ct (15.00% of all 1,000.00 ct), and up to 50.00 ct more"));
+  EXPECT_FALSE(query_result_from_json(R"({"columns":[],"rows":[],"summary":{"all_centicarats":"1"}})"));
+}
+
+TEST_F(FlowsTest, NamesTheSelectedCertificatesThatWerePresentedTwice) {
+  mix();
+  for (int serial = 1; serial <= 6; ++serial)
+    for (const char* importer : {"AE", "IN"})
+      by(importer, ledger::record_printed(world_, "AO-000020" + std::to_string(serial), importer, 700));
+  EXPECT_EQ(summary("origin=AO").presented_twice_centicarats, 8'400);
+  EXPECT_EQ(summary("importer=AE").presented_twice_centicarats, 4'200);
+  EXPECT_EQ(summary("origin=BW").presented_twice_certificates, 0);
+  EXPECT_THAT(printed("origin_flows", "origin=AO"), HasSubstr("AO-0000205-AE, AO-0000205-IN and 2 more."));
+  by("AE", ledger::void_record("AO-0000201-AE"));
+  EXPECT_EQ(summary("origin=AO").presented_twice_centicarats, 7'000);
+  EXPECT_EQ(summary("importer=IN").presented_twice_ids.at(0), "AO-0000202-IN");
 }
 
 TEST_F(FlowsTest, LeadsFromAnAreaOrLicenceToEveryStock) {
