@@ -312,8 +312,9 @@ void add_proof_commands(CLI::App& app, Context& context) {
   verify_command->footer(
       "The exit code is 0 for a valid file, whatever its verdict, and even if it is outdated. It is 3 if the log is "
       "unreachable or shorter than the file's. It is 4 if the file or the log is invalid, if they contradict each "
-      "other, and "
-      "for the evidence of a fork.");
+      "other, and for the evidence of a fork.\nExit code 0 does not mean that the certificate is valid. With --json, a "
+      "script must test that paper.headline is \"valid\". That describes the file's block, so use `kimberlite check` "
+      "before you release goods.");
   verify_command->callback([&context, verify_options] {
     context.action = [&context, verify_options] { return verify(context, *verify_options); };
   });

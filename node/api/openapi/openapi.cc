@@ -50,7 +50,8 @@ constexpr std::array kOperations{
     Operation{"checkCertificate", "get", "/v1/check",
               "Check whether a certificate is genuine and currently valid for shipment, by its printed number or by "
               "the id of its record, such as AO-0000123-IN. The token in a receipt's QR code also reveals the "
-              "importing trader and the weights. An amended certificate is valid only with its current revision",
+              "importing trader and the weights. An amended certificate is valid only with its current revision. "
+              "Release goods automatically only if the row's headline is valid",
               "number! carats receipt_token revision# envelope_id", "", "Check"},
     Operation{"listConcerns", "get", "/v1/concerns",
               "List the open concerns of certificates and lots, whose ids are separated by commas", "number!", "",
