@@ -115,11 +115,11 @@ export async function showChecked(
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);
     const isSound = ['valid', 'genuine'].includes(verdict.name);
     const isPartial = verdict.name === 'genuine' || isPartialCheck(ledger, assessment);
-    const advice = isPartial && verdict.colour !== 'red' ?
-        h('p', {}, translate(ledger.key ? 'scan_partial' : 'scan_sign_in')) :
-        null;
+    const needsAdvice = isPartial && (ledger.key ? isSound : verdict.colour !== 'red');
+    const advice = needsAdvice ? h('p', {}, translate(ledger.key ? 'scan_partial' : 'scan_sign_in')) : null;
     // The advice replaces the node's words. A local console may use a node of an earlier release, which sends green.
-    if (isSound && isPartial) verdict = {...verdict, colour: 'grey', text: '', order: ''};
+    if (isSound && isPartial)
+      verdict = {...verdict, colour: 'grey', text: '', order: result['weight'] ? '' : translate('scan_compare_weight')};
     if (isSound && (code.isIncomplete || assessment.failed))
       verdict = {...verdict, colour: 'amber', title: translate('code_incomplete')};
     // The node's instruction for these verdicts names the seals, which no scan shows.
