@@ -1,16 +1,19 @@
 // The flows by origin: totals, a chart and a table of the node's `origin_flows`.
-import {ColumnName, groupBy, Ledger, Row, unlessRefused} from '../api/ledger';
+import type {FlowSummary} from 'generated/api';
+
+import {ColumnName, groupBy, Ledger, Row, Table, unlessRefused} from '../api/ledger';
 import {namesByCode} from '../api/participant_names';
 import {PagedQuery, pagedQuery, pagingFooter} from '../queue/paging';
+import {certificateLink} from '../records/certificate_link';
 import {addressWith, flowsPath, stonesLink} from '../records/flow_links';
 import {isOriginGroup} from '../records/origins';
 import {choiceInAddress} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
 import {card, pageHead, tabs} from '../ui/layout';
-import {tag} from '../ui/status';
+import {alertBox, tag} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
-import {amount, count, translate} from '../words/words';
+import {amount, carats, count, percent, translate} from '../words/words';
 
 import {columnOf, conditionsOf, currentFilters, Dimension, dimensionLabels, dimensions, filterForm, valueName} from './flow_filters';
 import {coverageNotice, emptyCard, methodCard, sheetButton, unverifiedNote, whyRefused} from './shared_parts';
@@ -21,6 +24,26 @@ const pageRows = 25;
 const groupBarsMax = 8;
 
 const groupTag = () => h('div', {}, tag('waiting', translate('flows_undivided'), 'info'));
+
+/// A node of release 0.5.0 sends no summary.
+type FlowTable = Table<Row<'origin_flows'>>&{summary?: FlowSummary};
+
+function unknownFigure(summary?: FlowSummary): Child {
+  if (!summary?.all_centicarats) return null;
+  const share = {percent: percent(summary.unknown_basis_points), weight: carats(summary.all_centicarats)};
+  return weightFigure(
+      'flows_unknown', {counted: summary.unknown_centicarats, possible: summary.possibly_unknown_centicarats},
+      h('small', {}, translate('flows_unknown_share', share)));
+}
+
+function presentedTwiceNotice(summary?: FlowSummary): Child {
+  if (!summary?.presented_twice_certificates) return null;
+  const unnamed = summary.presented_twice_certificates - summary.presented_twice_ids.length;
+  return alertBox(
+      'attention', translate('flows_presented_twice', {weight: carats(summary.presented_twice_centicarats)}),
+      h('p', {class: 'row'}, summary.presented_twice_ids.map((id) => certificateLink(id)),
+        unnamed > 0 ? translate('chain_concern_more', {count: count(unnamed)}) : null));
+}
 
 /// The results for the URL at the time of construction.
 class FlowResults {
@@ -44,8 +67,12 @@ class FlowResults {
     // The node calculates one query at a time, so parallel requests would gain nothing.
     const sums = await ledger.query('origin_flows', {...conditions, sums: groupBy(...grouping)});
     const coverage = coverageNotice(this.participants, filters.period.slice(0, 4) || undefined);
-    if (sums.length === 0) return [this.whyEmpty(), this.onwardLinks(), coverage];
-    const {rows, height} = await ledger.table('origin_flows', {...conditions, order: '-centicarats', limit, offset});
+    const {rows, height, summary}: FlowTable =
+        await ledger.table('origin_flows', {...conditions, order: '-centicarats', limit, offset});
+    // Goods of unknown origin may hold the stones of an origin that no shipment declares.
+    const hasUnknown = summary?.unknown_centicarats || summary?.possibly_unknown_centicarats;
+    if (sums.length === 0)
+      return [hasUnknown ? this.totals(sums, summary) : this.whyEmpty(), this.onwardLinks(), coverage];
     const table = card(
         translate('flows_table'),
         [dataTable(this.columns(), rows), pagingFooter(this.paging, rows.length, sumOf(sums, 'rows'))],
@@ -54,8 +81,8 @@ class FlowResults {
     // A reader who turns a page wants the next rows, and not the chart again.
     const chart = offset === 0 ? this.chart(sums) : null;
     return [
-      this.totals(sums), this.onwardLinks(), coverage, unverifiedNote(height), chart, table,
-      methodCard('flows_note_counted')
+      this.totals(sums, summary), presentedTwiceNotice(summary), this.onwardLinks(), coverage, unverifiedNote(height),
+      chart, table, methodCard('flows_note_counted')
     ];
   }
 
@@ -76,7 +103,7 @@ class FlowResults {
     };
   }
 
-  private totals(sums: Row<'origin_flows'>[]): HTMLElement {
+  private totals(sums: Row<'origin_flows'>[], summary?: FlowSummary): HTMLElement {
     const {filters, names} = this;
     const described = (name: Dimension) => translate(
         'table_condition', {name: translate(dimensionLabels[name]), value: valueName(name, filters[name], names)});
@@ -85,7 +112,7 @@ class FlowResults {
     const figures =
         h('dl', {id: 'flow-totals', class: 'stats'},
           weightFigure('flows_shipped', shipped, h('small', {}, translate('flows_each_border'))),
-          weightFigure('flows_confirmed', confirmed));
+          weightFigure('flows_confirmed', confirmed), unknownFigure(summary));
     return card(title || translate('flows_all'), figures, title && link('/flows', translate('list_clear_filters')));
   }
 

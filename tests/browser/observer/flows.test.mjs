@@ -102,6 +102,15 @@ test('the filters are in the address, and the totals and the file cover all page
       rows.map((row) => row.match(/\d+\.\d\d/g).join(' ')), ['100.00 100.00 0.00 100.00', '500.00 0.00 100.00 400.00']);
 });
 
+test('the unknown part stands beside the total, even for an origin without shipments', async () => {
+  for (const [origin, shipped] of [['BW', '500.00'], ['ZW', '0.00']]) {
+    await open(`/flows?origin=${origin}&importer=EC`);
+    assert.equal((await firstWords('#flow-totals dd'))[0], shipped);
+    assert.equal((await lines('#flow-totals dd'))[2], '200.00 ct 25.00% of the 800.00 ct shipped from all origins');
+    assert.doesNotMatch(await browser.text(), /presented twice/);
+  }
+});
+
 test('a licence and a closed area lead to every record with their stones', async () => {
   for (const start of ['/record/licence/BW-L-2', '/record/closed-areas/BW', '/reports?list=mines']) {
     await open(start);
@@ -177,6 +186,17 @@ test('a wrong address is explained', async () => {
   await browser.see('No shipments match this selection.');
   await open('/stones?licence=BW-L-9');
   await browser.see('This record does not exist.');
+});
+
+test('a paper that was presented twice is named below the total', async () => {
+  const goods = {carats: '30.00', usd: '9000.00'};
+  const hs = [{hs: '710231', ...goods}];
+  send(
+      'EC',
+      {action: 'cert.record', number: 'AO-0000123', issue_date: today, origins: ['AO'], parcels: 1, hs, ...goods});
+  await open('/flows?origin=AO');
+  await browser.see('Goods may count twice.');
+  assert.match((await lines('main .alert.attention'))[0], /include 230\.00 ct .* AO-0000123-EC AO-0000123-IN$/);
 });
 
 test('on a members-only network, visitors and traders learn who may read the flows', async () => {
