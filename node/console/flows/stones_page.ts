@@ -3,6 +3,7 @@ import {Cell, groupBy, Ledger, Query, responseRowsMax, Row, Sum} from '../api/le
 import {namesByCode} from '../api/participant_names';
 import {chipsIfAny} from '../concerns/chips';
 import {Concern} from '../concerns/concern';
+import {downloadNote} from '../concerns/download_note';
 import {Assessments, loadConcerns} from '../concerns/load';
 import {concernPanel} from '../concerns/panel';
 import {isSameArea} from '../proof/mines';
@@ -148,7 +149,8 @@ class StonesPage {
       pagingFooter(this.paging, rows.length, sumOf(matching(sums, filter), 'rows'))
     ];
     const records = card(
-        translate('stones_records'), [this.tabs(sums), list], sheetButton(ledger, 'holdings', {...sought, ...filter}));
+        translate('stones_records'), [this.tabs(sums), list],
+        [downloadNote(), sheetButton(ledger, 'holdings', {...sought, ...filter})]);
     records.id = 'stone-rows';
     // A reader who narrows the list or turns a page wants its rows, and not the charts again.
     const charts = offset === 0 && Object.keys(filter).length === 0 ? this.charts(sums) : null;

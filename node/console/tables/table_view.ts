@@ -3,6 +3,7 @@ import {reportDownload} from '../api/activity';
 import {isConfidential} from '../api/confidentiality';
 import {correctionPage} from '../api/corrections';
 import {AnyTable, Cell, Exact, Ledger, Query, Row, Table, TableName, tableToDownload, UrlQuery, workbookToDownload} from '../api/ledger';
+import {downloadNote} from '../concerns/download_note';
 import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
 import {certificateLink} from '../records/certificate_link';
@@ -163,11 +164,12 @@ export function downloadButton(save: () => Promise<void>, label = translate('csv
   return h('span', {class: 'row download noprint'}, button, problem);
 }
 
-/// Renders a button that downloads the certificates of a query as an Excel workbook, using the signed-in key.
-export function workbookButton(ledger: Ledger, name: 'certificates'|'parcels', query: UrlQuery): HTMLElement {
+/// Renders a button that downloads the certificates of a query as an Excel workbook, using the signed-in key. Its note
+/// also applies to the CSV button beside it.
+export function workbookButton(ledger: Ledger, name: 'certificates'|'parcels', query: UrlQuery): Child {
   const type = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
   const save = async () => saveFile('certificates.xlsx', [await workbookToDownload(ledger, name, query)], type);
-  return downloadButton(save, translate('table_workbook'));
+  return [downloadNote(), downloadButton(save, translate('table_workbook'))];
 }
 
 /// Renders a button that downloads all rows of a query as CSV, using the signed-in key.

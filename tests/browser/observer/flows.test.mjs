@@ -177,6 +177,13 @@ test('the stock page includes mixed goods, or says that it does not', async () =
   await browser.signOut();
 });
 
+test('a download that omits the concerns on its page says so', async () => {
+  for (const path of ['/certificates', '/stones?origin=BW']) {
+    await open(path);
+    await browser.see('Downloads do not show concerns.');
+  }
+});
+
 test('a wrong address is explained', async () => {
   for (const filter of ['origin=Atlantis', 'importer=Atlantis', 'period=2007-03']) {
     await open(`/flows?${filter}`);
