@@ -11,9 +11,11 @@ namespace kimberlite::tables::audiences {
 
 /// Temporary views for the conditions below:
 /// - The view `own` lists the certificates that name the reader as a trader.
-/// - The view `own_events` lists the events about those certificates. The printed number in a `cert.record` does not
-///   identify a certificate, because other importers can record the same number. The view omits the events with
-///   another trader's price: a proposal to name that trader, and what was declared before an amendment named the
+/// - The view `own_events` lists the events about those certificates, and names the only kinds that a trader sees:
+///   those that a certificate's history or its corrections record. Reports, notes, comparisons, inspections and export
+///   notes have records of their own, which a trader may not read. The printed number in a `cert.record` does not
+///   identify a certificate, because other importers can record the same number. The view omits the events with another
+///   trader's price: a proposal to name that trader, and what was declared or received before an amendment named the
 ///   reader.
 /// - The view `own_corrections` lists the corrections that a trader may read in full, as in access::may_read_record().
 /// - The view `own_write_offs` lists the write-offs that name the reader as their trader.
@@ -28,13 +30,27 @@ CREATE TEMP VIEW own AS
   SELECT key AS number FROM main.certificates JOIN reader ON exporter_trader = trader AND exporter = participant
   UNION SELECT key FROM main.certificates JOIN reader ON importer_trader = trader AND importer = participant;
 CREATE TEMP VIEW own_events AS
-  SELECT log_index, position FROM main.events e WHERE number IN (SELECT number FROM own) AND action <> 'cert.record'
-    AND NOT EXISTS (
-      SELECT 1 FROM naming_corrections k WHERE k.about = e.number AND after_state IS NOT NULL AND (
-        (NOT names_after AND k.envelope_id = e.envelope_id AND k.action = e.action) OR
-        (NOT names_before AND names_after AND k.state = 'applied' AND k.action = 'correct.certificate'
-         AND e.action IN ('cert.issue', 'cert.replace', 'cert.correct') AND julianday(e.at) <= julianday(k.ended))))
-  UNION ALL SELECT log_index, position FROM main.recording_events WHERE number IN (SELECT number FROM own);
+  SELECT log_index, position FROM (
+    SELECT number, action, envelope_id, log_index, position FROM main.events
+    WHERE number IN (SELECT number FROM own) AND action IN (
+      'cert.amend_record', 'cert.answer_contest', 'cert.arrive', 'cert.attest', 'cert.close', 'cert.coapprove',
+      'cert.contest', 'cert.correct', 'cert.deny', 'cert.expire', 'cert.issue', 'cert.lost', 'cert.replace',
+      'cert.seize', 'cert.ship', 'cert.void', 'cert.void_record', 'correct.cancel', 'correct.certificate',
+      'correct.receipt', 'correct.reject', 'correct.sign', 'correct.trader', 'correct.undo', 'receipt.acknowledge',
+      'receipt.close_dispute', 'receipt.confirm', 'receipt.dispute', 'receipt.hold', 'receipt.record', 'receipt.refuse',
+      'receipt.supplement', 'receipt.withdraw', 'seizure.forfeit', 'seizure.release', 'tech.close', 'tech.issue')
+    UNION ALL SELECT number, 'cert.record', NULL, log_index, position FROM main.recording_events
+    WHERE number IN (SELECT number FROM own)
+  ) e
+  WHERE NOT EXISTS (
+    SELECT 1 FROM naming_corrections k WHERE k.about = e.number AND after_state IS NOT NULL AND (
+      (NOT names_after AND k.envelope_id = e.envelope_id AND k.action = e.action) OR
+      (NOT names_before AND names_after AND k.state = 'applied'
+       AND k.action IN ('correct.certificate', 'cert.amend_record')
+       AND e.action IN ('cert.amend_record', 'cert.correct', 'cert.issue', 'cert.record', 'cert.replace',
+                        'receipt.acknowledge', 'receipt.confirm', 'receipt.record', 'receipt.supplement')
+       AND (e.log_index, e.position) < (SELECT log_index, max(position) FROM main.events p WHERE p.number = k.about
+                                          AND p.envelope_id = k.envelope_id AND p.action = k.action))));
 CREATE TEMP VIEW naming_corrections AS
   SELECT k.*,
          (before_exporter, before_exporter_trader) IS (r.participant, trader) OR action = 'cert.record'
@@ -75,7 +91,7 @@ constexpr RowRule rows_of(std::string_view view) {
   return {RowRule::Kind::kSubstitute, view};
 }
 
-/// Selects the events about a trader's own certificates.
+/// Selects the steps and corrections of a trader's own certificates.
 inline constexpr RowRule kOwnEvents =
     rows_where("(log_index, position) IN (SELECT log_index, position FROM own_events)");
 /// Selects the reviews of an applicant.
@@ -139,7 +155,7 @@ inline constexpr Audience kReviews{.applicant = kOwnReviews, .observer = kEveryR
 inline constexpr Audience kReviewReports{
     .applicant = kOwnReviews, .observer = rows_where("key NOT IN discussed"), .member = kEveryRow};
 
-/// The list of all events, or the fields of one kind of event. A trader sees the events about its own certificates.
+/// The list of all events, or the fields of one kind of event.
 inline constexpr Audience kEventFields{.trader = kOwnEvents, .observer = kEveryRow, .member = kEveryRow};
 
 /// Events that contain a review's report, or respond to it. Observers are restricted as in `kReviewReports`.
@@ -184,7 +200,7 @@ inline constexpr Audience kCitations{.anonymous = rows_of("main.public_citations
                                      .observer = rows_of("observer_citations"),
                                      .member = kEveryRow};
 
-/// A table about governments, which is empty for traders.
+/// A table that traders may query, but that is empty for them.
 inline constexpr Audience kGovernmentTable{.trader = kNoRows, .observer = kEveryRow, .member = kEveryRow};
 
 /// A view about the obligations of governments. It is empty for traders, even though some of its rows could be computed
@@ -205,23 +221,22 @@ inline constexpr Audience kAnomalies{.observer = rows_of("main.anomalies_without
 /// The stored totals cover all certificates, so a trader's totals are recomputed from its own certificates.
 inline constexpr Audience kTotals{.trader = rows_of("sums_counted"), .observer = kEveryRow, .member = kEveryRow};
 
-/// A trader sees what is left of the certificates that name it.
-inline constexpr Audience kStock{
-    .trader = rows_where("source IN (SELECT number FROM own) AND vouched_by <> 'opening_stock'"),
-    .observer = kEveryRow,
-    .member = kEveryRow};
+/// Selects the lots that a trader imported. The column `owner` is not enough, because after a merger another trader can
+/// have the same pseudonym.
+inline constexpr RowRule kOwnLots = rows_where(
+    "vouched_by <> 'opening_stock' AND source IN (SELECT key FROM main.certificates "
+    "JOIN reader r ON importer_trader = r.trader AND importer = r.participant)");
+
+/// A trader sees what is left of its imports, and nothing of its customers' stock.
+inline constexpr Audience kStock{.trader = kOwnLots, .observer = kEveryRow, .member = kEveryRow};
 
 /// A trader's totals of stock are recomputed from the lots that it sees.
 inline constexpr Audience kStockTotals{
     .trader = rows_of("stock_totals_counted"), .observer = kEveryRow, .member = kEveryRow};
 
-/// A trader's balances are recomputed from its imports. After a merger, another trader can have the same pseudonym.
+/// A trader's balances are recomputed from its imports.
 inline constexpr Audience kStockLots{
-    .trader = rows_where("vouched_by <> 'opening_stock' AND source IN (SELECT key FROM main.certificates "
-                         "JOIN reader r ON importer_trader = r.trader AND importer = r.participant)"),
-    .observer = kEveryRow,
-    .member = kEveryRow,
-    .listed = Audience::Listed::kNever};
+    .trader = kOwnLots, .observer = kEveryRow, .member = kEveryRow, .listed = Audience::Listed::kNever};
 inline constexpr Audience kStockSums{.trader = rows_of("stock_sums_counted"),
                                      .observer = kEveryRow,
                                      .member = kEveryRow,

@@ -79,7 +79,8 @@ constexpr TablePolicy kEventTablePolicies[] = {
      "allocated",
      "value_cents"},
     {"event_correct_certificate_hs", kEventFields, "log_index position entry hs weight_centicarats", "value_cents"},
-    {"event_correct_certificate_notes", kEventFields, "log_index position entry note weight_centicarats"},
+    // These rows restate the export note, which would reveal the suppliers.
+    {"event_correct_certificate_notes", kGovernmentTable, "log_index position entry note weight_centicarats"},
     {"event_correct_certificate_origins", kEventFields, "log_index position entry value"},
     {"event_correct_certificate_seals", kEventFields, "log_index position entry value"},
     {"event_correct_certificate_sources", kEventFields, "log_index position entry number weight_centicarats"},
