@@ -82,7 +82,7 @@ set_source_files_properties(net/outlived_certificate_test.cc PROPERTIES SKIP_UNI
 kimberlite_unit_test(runtime 3 kimberlite_runtime unit_fixtures RocksDB::rocksdb-shared)
 # The Core tests wire up a core in the same way as the whole-node simulator.
 target_sources(unit_runtime PRIVATE ${CMAKE_SOURCE_DIR}/tests/simulation/whole_node/process.cc)
-kimberlite_unit_test(api 1 kimberlite_api)
+kimberlite_unit_test(api 1 kimberlite_api unit_fixtures)
 # The HTTP tests fill a real store with the fixture of the storage tests.
 target_sources(unit_api PRIVATE storage/test_chain.cc)
 kimberlite_unit_test(http 1 kimberlite_cli test_world)
