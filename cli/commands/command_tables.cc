@@ -463,6 +463,31 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   return ExitCode::kOk;
 }
 
+/// Runs the command `anomalies`. People get the node's overview, unless they ask about one pair or certificate.
+ExitCode list_anomalies(const Context& context, const TableOptions& options, const QueryShortcut& shortcut) {
+  const auto list_single_rows = [&] { return run_query(context, options, shortcut.column, shortcut.empty_message); };
+  const bool has_party = is_participant_code(options.subject);
+  if (options.csv || context.options.json || (!has_party && !options.subject.empty())) return list_single_rows();
+  auto query = build_query(options, "party");
+  if (!query) return context.report(query.error(), ExitCode::kUsage);
+  query->conditions.push_back({"overview", "1"});
+  const auto overview = query_tables(context, *query, options.file);
+  // A node of release 0.5.0 and the files of earlier releases have no overview. It also needs all rows, which can take
+  // too long on a large ledger.
+  if (!overview)
+    return overview.error().reason == Reason::UNAVAILABLE ? context.report(overview.error()) : list_single_rows();
+  warn_if_stale(context, overview->stale_reason);
+  print_explained(context, options, query->table, *overview, options.offset ? "" : shortcut.empty_message);
+  const auto group = std::ranges::find_if(overview->rows, [&](const auto& row) {
+    return tables::cell_text(*overview, row, "quantity").ends_with("_group");
+  });
+  if (group != overview->rows.end())
+    context.out << "To list a group's anomalies, name its indicators: kimberlite query anomalies indicator="
+                << printable(tables::cell_text(*overview, *group, "indicator"))
+                << (has_party ? " party=" + options.subject : "") << '\n';
+  return ExitCode::kOk;
+}
+
 /// Like run_query(), and then warns of what the result omits. That comes last, so that a long result does not hide it.
 ExitCode run_query_and_warn(const Context& context, const TableOptions& options, std::string_view column,
                             std::string_view empty_message) {
@@ -532,6 +557,7 @@ void add_table_commands(CLI::App& app, Context& context) {
           if (!id) return context.report(id.error());
           options->subject = *id;
         }
+        if (shortcut.table == "anomalies") return list_anomalies(context, *options, shortcut);
         return run_query_and_warn(context, *options, shortcut.column, shortcut.empty_message);
       };
     });

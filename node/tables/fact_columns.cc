@@ -98,6 +98,14 @@ RowBatch& add_named_numbers(RowBatch& row, const Message& record) {
   return row.add(boost::json::serialize(boost::json::array(numbers.begin(), numbers.end())));
 }
 
+/// The value is a JSON array of pairs of a source and its centicarats, or NULL if the record had no sources.
+RowBatch& add_sources_before(RowBatch& row, const Message& record) {
+  boost::json::array lines;
+  for (const auto& source : before_correction(record).sources())
+    lines.emplace_back(boost::json::array{source.number(), source.weight_centicarats()});
+  return lines.empty() ? row.add_null() : row.add(boost::json::serialize(lines));
+}
+
 constexpr FactColumn kFactColumns[] = {
     {"certificates", "phase", "TEXT", add_phase},
     {"certificates", "export_date", "TEXT", add_day<as_certificate, ledger::day_of_shipment, format_date>},
@@ -111,6 +119,7 @@ constexpr FactColumn kFactColumns[] = {
     {"corrections", "before_import_date", "TEXT", add_day<before_correction, ledger::day_of_receipt, format_date>},
     {"corrections", "after_export_date", "TEXT", add_day<after_correction, ledger::day_of_shipment, format_date>},
     {"corrections", "after_import_date", "TEXT", add_day<after_correction, ledger::day_of_receipt, format_date>},
+    {"corrections", "before_sources", "TEXT", add_sources_before},
     {"event_cert_note", "stock_statement", "TEXT", add_stock_statement},
     {"lots", "left_centicarats", "INTEGER", add_remaining<v1::LotRecord>},
     {"write_offs", "named_numbers", "TEXT", add_named_numbers},

@@ -15,6 +15,7 @@
 #include <variant>
 #include <vector>
 
+#include "node/tables/anomaly_overview.h"
 #include "node/tables/columns.h"
 #include "node/tables/custody/custody_tables.h"
 #include "node/tables/custody/trade_tables.h"
@@ -294,6 +295,22 @@ Comparison compare_concerned(const Condition& condition, std::size_t parameter) 
           condition.value};
 }
 
+/// Returns true for a condition `indicator=A01,A17` of `anomalies`.
+bool selects_indicators(const Query& query, const Condition& condition) {
+  return query.table == "anomalies" && condition.column == "indicator" && condition.value.contains(',') &&
+         condition.kind == Condition::Kind::kEquals;
+}
+
+/// Has no subquery, so that SQLite skips the other indicators.
+Result<Comparison> compare_indicators(const Condition& condition, std::size_t parameter) {
+  const std::vector<std::string> names = absl::StrSplit(condition.value, ',');
+  for (const std::string& name : names)
+    if (name.size() != 3 || name.front() != 'A' || name.find_first_not_of("0123456789", 1) != std::string::npos)
+      return fail(Reason::BAD_REQUEST, "indicator", quoted_excerpt(name) + " is not the code of an indicator",
+                  "Separate the codes with commas, such as A01,A17.");
+  return Comparison{absl::StrCat("instr(?", parameter, ", indicator)"), condition.value};
+}
+
 /// Returns true for the condition that limits `parcels` to the certificates that a search finds.
 bool selects_found(const Query& query, const Condition& condition) {
   return search_text(query) == &condition.value;
@@ -326,6 +343,7 @@ Result<Comparison> comparison_of(const SqlBuilder& builder, const Condition& con
   if (is_subject_condition(builder.query, condition)) return compare_subject(condition, parameter);
   if (filters_tasks(builder.query, condition)) return compare_tasks(condition, parameter);
   if (selects_concerned(builder.query, condition)) return compare_concerned(condition, parameter);
+  if (selects_indicators(builder.query, condition)) return compare_indicators(condition, parameter);
   if (selects_party(builder.query, condition))
     return Comparison{absl::StrCat("(exporter = ?", parameter, " OR importer = ?", parameter, ")"), condition.value};
   if (selects_found(builder.query, condition))
@@ -342,6 +360,7 @@ Result<void> check_empty_result(Database& database, const Query& query, const st
     if (selects_mined_in(query, condition)) continue;
     if (is_subject_condition(query, condition)) continue;
     if (is_trade_argument(query, condition)) continue;
+    if (selects_overview(query, condition)) continue;
     if (selects_concerned(query, condition)) {
       if (is_party_code(condition.value)) continue;
       return fail(Reason::BAD_REQUEST, "party", "must be a participant's code in capital letters, such as BW",
@@ -366,14 +385,16 @@ Result<std::string> statement_of(SqlBuilder& builder) {
     builder.values.emplace_back();  // Reserves the first parameter for the rows.
     from = " FROM " + computed->subquery();
   }
+  const auto is_overview = [&](const Condition& condition) { return selects_overview(builder.query, condition); };
   std::string_view separator = " WHERE ";
   for (const Condition& condition : builder.query.conditions) {
-    if (is_trade_argument(builder.query, condition)) continue;
+    if (is_trade_argument(builder.query, condition) || is_overview(condition)) continue;
     TRY_ASSIGN(auto comparison, comparison_of(builder, condition));
     builder.values.emplace_back(std::move(comparison.value));
     from.append(separator).append(comparison.sql);
     separator = " AND ";
   }
+  if (std::ranges::any_of(builder.query.conditions, is_overview)) return overview_statement(builder.query, from);
   if (builder.query.sums) {
     const auto sums = sums_of(builder, from);
     if (!sums) return sums;

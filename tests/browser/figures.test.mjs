@@ -6,12 +6,12 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {importConsole} from './support/console_modules.mjs';
 import {startNetwork} from './support/network.mjs';
-import {issue, rowsAt, send} from './support/office.mjs';
+import {issue, kimberlite, rowsAt, send} from './support/office.mjs';
 
 const {nodes} = await startNetwork({validators: ['BW']});
 const page = `http://${nodes.BW}/figures`;
 const year = String(new Date().getUTCFullYear());
-const {english} = await importConsole(['words/words_en']);
+const {english, mostSevere} = await importConsole(['words/words_en', 'charts/anomalies']);
 let browser;
 
 const rowsOf = (query) => rowsAt(nodes.BW, query);
@@ -128,6 +128,34 @@ test('the node selects the anomalies of the year, except those without a period'
   assert.deepEqual(new Set(unlimited), new Set(undated));
 });
 
+test('the page has every row of the overview, and a group leads to its anomalies', async () => {
+  for (let serial = 1; serial < 16; serial += 2) issue(`BW-${7000000 + serial}`, 'EC');
+  for (const [number, importer] of [['IN-8000001', 'EC'], ['EC-8000001', 'BW']])
+    send(importer, {action: 'receipt.confirm', number, carats: '1.00', cause: 'weighed at the office'});
+  await browser.visit(`http://${nodes.BW}/indicators`);
+  await browser.see('2 donors have offered assistance for the same request. NEED-2');
+  const overview = await rowsOf('anomalies?overview=1');
+  assert.equal(await browser.run('return document.querySelectorAll(".anomalies li").length'), overview.length);
+  await browser.see(english.odd_differing_weights_group);
+  await browser.visit(await browser.run(`return document.querySelector('.anomalies a[href*="indicator=A01"]').href`));
+  await browser.see('IN/EC');
+  const group = overview.find(({quantity}) => quantity === 'differing_weights_group');
+  assert.equal(await browser.run('return document.querySelectorAll("tbody tr").length'), Number(group.value));
+  assert.match(kimberlite('anomalies'), /differing_weights_group[^]*kimberlite query anomalies indicator=A01/);
+  for (const format of ['--csv', '--json']) assert.match(kimberlite('anomalies', format), /mirror_carats_pct/);
+
+  await browser.visit(`http://${nodes.BW}/indicators`);
+  await browser.press('Warning signs and their usual explanations');
+  await browser.see('A47');
+  assert.doesNotMatch(await browser.text(), /A06/);
+});
+
+test('sixty anomalies fit on the page, and no indicator displaces the others', () => {
+  const many = (length, level, indicator = {}) => Array.from({length}, () => ({row: {level}, indicator}));
+  const levels = mostSevere([...many(5, 'watch'), ...many(70, 'ask')]).map(({row}) => row.level);
+  assert.deepEqual(levels, [...Array(55).fill('ask'), ...Array(5).fill('watch')]);
+});
+
 test('on a phone, the map names its countries in letters of normal size', async () => {
   await browser.setWidth(360);
   await browser.visit(`${page}?participant=IN`);
@@ -147,11 +175,13 @@ test('a new network reports no anomalies for earlier periods', async () => {
 test('each indicator has its sentence', async () => {
   const watched = (await rowsOf('indicators?limit=1000')).filter((row) => !row.not_here);
   assert.ok(watched.length > 20);
-  // A26, A33 and A40 each measure two things, which have names of their own.
-  const names = watched.map(({indicator}) => indicator).filter((name) => !['A26', 'A33', 'A40'].includes(name));
+  // These each measure several things, which have names of their own.
+  const names = watched.map(({indicator}) => indicator).filter((name) => !['A26', 'A33', 'A40', 'A47'].includes(name));
   const wanted = [
     ...names, 'missing_reports', 'report_days_late', 'importer_vs_declared_pct', 'importer_vs_confirmed_pct', 'urgent',
-    'ask', 'watch', 'cancelled_carats', 'redirected_carats'
+    'ask', 'watch', 'cancelled_carats', 'redirected_carats', 'returned_carats', 'lost_origin_carats',
+    'banned_write_off_carats', 'banned_write_offs_group',
+    ...watched.filter((row) => row.group_name).map((row) => `${row.group_name}_group`)
   ];
   assert.deepEqual(wanted.filter((name) => !(`odd_${name}` in english)), []);
 });

@@ -27,7 +27,7 @@ struct ExtraCondition {
   std::string_view name;
   bool is_the_only_one{};
 };
-constexpr std::array<ExtraCondition, 19> kExtraConditions{{{tables::kTrace, "number", true},
+constexpr std::array<ExtraCondition, 20> kExtraConditions{{{tables::kTrace, "number", true},
                                                            {tables::kShares, "number", true},
                                                            {tables::kMiningTrace, "number", true},
                                                            {tables::kCustodyLinks, "number", true},
@@ -35,6 +35,7 @@ constexpr std::array<ExtraCondition, 19> kExtraConditions{{{tables::kTrace, "num
                                                            {tables::kSearch, "text", true},
                                                            {"lookup", "text", true},
                                                            {"activity", "subject"},
+                                                           {"anomalies", "overview"},
                                                            {"anomalies", "party"},
                                                            {"parcels", "text"},
                                                            {"parcels", "party"},

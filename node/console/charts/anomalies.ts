@@ -14,9 +14,9 @@ const levelTones: Record<string, Tone> = {
   ask: 'attention',
   watch: 'waiting'
 };
-const linesShown = 30;
-/// The maximum number of anomalies listed for one indicator (type of anomaly), to leave space for the other indicators.
-const linesPerIndicatorMax = 5;
+const linesShown = 60;
+/// If not all anomalies fit, each indicator (type of anomaly) gets this many lines before any gets more.
+const linesPerIndicator = 5;
 const rowsPerQueryMax = 1_000;
 /// The anomalies of these indicators have no period, so they appear in every year.
 const undatedIndicators = ['A04'];
@@ -24,13 +24,15 @@ const undatedIndicators = ['A04'];
 interface Anomaly {
   row: Row<'anomalies'>;
   indicator: Row<'indicators'>;
-  cases: number;  ///< how many rows are the same as this one
 }
+
+/// Returns true if the row of the node's overview stands for several anomalies. Its value is their number.
+const isGroup = (row: Row<'anomalies'>) => String(row['quantity']).endsWith('_group');
 
 /// Returns the anomaly's value divided by the threshold of its severity level, or 0 if that threshold is 0.
 function excess(row: Row<'anomalies'>, indicator: Row<'indicators'>): number {
   const threshold = Number(indicator[row['level'] as keyof typeof indicator]);
-  return threshold > 0 ? Math.abs(Number(row['value'])) / threshold : 0;
+  return threshold > 0 && !isGroup(row) ? Math.abs(Number(row['value'])) / threshold : 0;
 }
 
 /// The anomaly indicators whose subject is a lot or an office. Each maps to the address of the subject's rows.
@@ -92,10 +94,11 @@ const placeholderColumns: Partial<Record<string, ColumnName<'anomalies'>[]>> = {
   A43: ['observed', 'baseline'],
   A45: ['first_number'],
   A46: ['first_number'],
+  A47: ['first_number'],
 };
 
 /// The indicators that measure several quantities, each of which has its own sentence.
-const indicatorsByQuantity = ['A26', 'A33', 'A40'];
+const indicatorsByQuantity = ['A26', 'A33', 'A40', 'A47'];
 
 /// For each quantity of A14, the centicarats of which a round weight is a multiple.
 const roundingSteps: Partial<Record<string, number>> = {
@@ -154,34 +157,52 @@ function distinction({indicator, detail}: Row<'anomalies'>, nameOf: (code: strin
   return ['A29', 'A30', 'A31'].includes(String(indicator)) ? [' ', link(`/record/need/${id}`, h('bdi', {}, id))] : null;
 }
 
-/// Merges equal rows, such as those of goods that came back by two routes.
-function counted(rows: Row<'anomalies'>[], indicator: Row<'indicators'>): Anomaly[] {
-  const all = new Map<string, Anomaly>();
-  for (const row of rows) {
-    const key = JSON.stringify(row);
-    all.set(key, {row, indicator, cases: (all.get(key)?.cases ?? 0) + 1});
-  }
-  return [...all.values()];
+/// Returns the conditions that select the anomalies of a participant and a year.
+function conditionsOf(indicator: string, {participant, year}: Selected) {
+  return {...undatedIndicators.includes(indicator) ? {} : periodsIn(year), ...participant ? {party: participant} : {}};
 }
 
-function line({row, indicator, cases}: Anomaly, nameOf: (code: string) => string): HTMLElement {
+/// Returns the title and the text of a group, with a link to its single anomalies.
+function groupParts(row: Row<'anomalies'>, choice: Selected, nameOf: (code: string) => string): [Child, Child] {
+  const [indicator, quantity] = [String(row['indicator']), String(row['quantity'])];
+  const [home = '', partner] = String(row['subject'] ?? '').split('/');
+  const selected = partner ? {subject: home, period: String(row['period'])} : conditionsOf(indicator, choice);
+  const rows = link(tablePage('anomalies', {indicator, ...selected, limit: rowsPerQueryMax}), translate('odd_all'));
+  const cases = [translate('odd_cases', {count: count(row['value'])}), ' ', rows];
+  if (!partner) return [translateMessage('odd', quantity, quantity), cases];
+  const trips = translate('odd_came_back', {value: count(row['observed']), country: nameOf(partner)});
+  return [link(`/participant/${home}`, nameOf(home)), [trips, ' ', ...cases]];
+}
+
+function line({row, indicator}: Anomaly, choice: Selected, nameOf: (code: string) => string): HTMLElement {
   const level = String(row['level']);
+  const [title, text] = isGroup(row) ?
+      groupParts(row, choice, nameOf) :
+      [subjectLink(row, nameOf), [sentence(row, indicator), leftOut(row), distinction(row, nameOf)]];
   const heading =
-      h('div', {class: 'row'}, h('strong', {}, subjectLink(row, nameOf)),
+      h('div', {class: 'row'}, h('strong', {}, title),
         h('span', {class: 'soft'}, periodName(String(row['period'] ?? ''))),
         h('span', {class: 'end'}, tag(levelTones[level] ?? 'waiting', translateMessage('odd', level, level))));
-  const repeated = cases > 1 ? ` ${translate('odd_cases', {count: count(cases)})}` : '';
-  return h('li', {}, heading, h('p', {}, sentence(row, indicator), leftOut(row), repeated, distinction(row, nameOf)));
+  return h('li', {}, heading, h('p', {}, text));
 }
 
-/// Fetches the anomalies of one indicator (type of anomaly). `more` is true if the list is incomplete or the query
-/// timed out.
-async function fetchAnomalies(ledger: Ledger, indicator: string, {participant, year}: Selected):
+/// Returns false for the indicators of a node of release 0.5.0, which has neither an overview nor the column `applies`.
+export const hasOverview = (indicators: Row<'indicators'>[]) => indicators.some((one) => 'applies' in one);
+
+/// Returns the indicators that can find anything. Those whose anomalies the node groups are in one list.
+function queriedTogether(indicators: Row<'indicators'>[]): Row<'indicators'>[][] {
+  const applying = indicators.filter((one) => one['applies'] ?? !one['not_here']);
+  const keyOf = (one: Row<'indicators'>) => one['group_name'] ?? one['indicator'];
+  return [...new Set(applying.map(keyOf))].map((key) => applying.filter((one) => keyOf(one) === key));
+}
+
+/// Fetches the overview of some indicators. `more` is true if the list is incomplete or the query timed out.
+async function fetchAnomalies(ledger: Ledger, indicators: Row<'indicators'>[], choice: Selected):
     Promise<{rows: Row<'anomalies'>[], more: boolean}> {
-  const periods = undatedIndicators.includes(indicator) ? {} : periodsIn(year);
+  const names = indicators.map((one) => one['indicator']).join();
+  const query = {indicator: names, ...conditionsOf(names, choice), limit: rowsPerQueryMax};
   try {
-    return await ledger.table(
-        'anomalies', {indicator, ...periods, ...participant ? {party: participant} : {}, limit: rowsPerQueryMax});
+    return await ledger.table('anomalies', {...query, ...hasOverview(indicators) ? {overview: 1} : {}});
   } catch (error) {
     if (!(error instanceof Refusal) || error.reason !== 'OVERLOADED') throw error;
     showIncomplete(error);
@@ -189,36 +210,40 @@ async function fetchAnomalies(ledger: Ledger, indicator: string, {participant, y
   }
 }
 
-/// Returns the anomalies to show, most severe first.
-function mostSevere(found: Anomaly[]): Anomaly[] {
+/// Returns the anomalies that fit on the page, most severe first.
+export function mostSevere(found: Anomaly[]): Anomaly[] {
   const rank = ({row}: Anomaly) => levels.indexOf(String(row['level']));
   const sorted =
       [...found].sort((a, b) => rank(a) - rank(b) || excess(b.row, b.indicator) - excess(a.row, a.indicator));
   const seen = new Map<Row<'indicators'>, number>();
-  const chosen = sorted.filter(({indicator}) => {
+  const preferred = sorted.filter(({indicator}) => {
     const before = seen.get(indicator) ?? 0;
     seen.set(indicator, before + 1);
-    return before < linesPerIndicatorMax;
+    return before < linesPerIndicator;
   });
-  return chosen.slice(0, linesShown);
+  const chosen = [...new Set([...preferred, ...sorted])].slice(0, linesShown);
+  return sorted.filter((anomaly) => chosen.includes(anomaly));
 }
 
-/// Renders the anomalies into `place`, and updates the list as results arrive. It queries each indicator separately,
-/// because on a large ledger one indicator can fill the limit of 1,000 rows.
+/// Renders the anomalies into `place`, and updates the list as results arrive. It queries each indicator or group
+/// separately, because on a large ledger one indicator can fill the limit of 1,000 rows.
 export async function showAnomalies(
-    ledger: Ledger, place: HTMLElement, choice: Selected, nameOf: (code: string) => string): Promise<void> {
+    ledger: Ledger, place: HTMLElement, indicators: Row<'indicators'>[], choice: Selected,
+    nameOf: (code: string) => string): Promise<void> {
   const found: Anomaly[] = [];
   const partly: string[] = [];
   const list = h('ul', {class: 'list anomalies'});
   const status = h('p', {class: 'pad soft', role: 'status'}, translate('loading'));
   replace(place, list, status);
-  for (const indicator of await ledger.query('indicators')) {
-    if (indicator['not_here']) continue;
-    const {rows, more} = await fetchAnomalies(ledger, String(indicator['indicator']), choice);
+  for (const together of queriedTogether(indicators)) {
+    const {rows, more} = await fetchAnomalies(ledger, together, choice);
     if (!place.isConnected) return;
-    if (more) partly.push(String(indicator['indicator']));
-    found.push(...counted(rows, indicator));
-    replace(list, mostSevere(found).map((anomaly) => line(anomaly, nameOf)));
+    for (const indicator of together) {
+      const name = String(indicator['indicator']);
+      if (more) partly.push(name);
+      found.push(...rows.filter((row) => String(row['indicator']).startsWith(name)).map((row) => ({row, indicator})));
+    }
+    replace(list, mostSevere(found).map((anomaly) => line(anomaly, choice, nameOf)));
   }
   const left = found.length - list.children.length;
   replace(

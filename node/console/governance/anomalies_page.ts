@@ -3,7 +3,7 @@ import {Since} from 'generated/rules';
 
 import {isConfidential} from '../api/confidentiality';
 import {tablePage} from '../api/ledger';
-import {showAnomalies} from '../charts/anomalies';
+import {hasOverview, showAnomalies} from '../charts/anomalies';
 import {h, link, replace} from '../ui/dom';
 import {loadFailure} from '../ui/failures';
 import {card, pageHead} from '../ui/layout';
@@ -16,6 +16,7 @@ import {currentSelection, selectionForm, tradeYears} from './selection';
 
 export async function showAnomaliesPage(context: Context, page: HTMLElement): Promise<void> {
   const {ledger, nameOf} = context;
+  const indicators = await ledger.query('indicators');
   const place = h('div');
   const tableLink = h('a', {}, translate('odd_all'));
   const draw = async () => {
@@ -24,11 +25,13 @@ export async function showAnomaliesPage(context: Context, page: HTMLElement): Pr
     // Each selection gets its own element, so that the queries of an earlier one stop.
     const list = h('div');
     replace(place, list);
-    await showAnomalies(ledger, list, currentSelection(), nameOf)
+    await showAnomalies(ledger, list, indicators, currentSelection(), nameOf)
         .catch((error: unknown) => replace(list, loadFailure(error, () => void draw())));
   };
   const tables = [
-    tableLink, link(tablePage('indicators'), capitalized(translateName('indicators'))),
+    tableLink,
+    link(
+        tablePage('indicators', hasOverview(indicators) ? {applies: 1} : {}), capitalized(translateName('indicators'))),
     ledger.supports({since: Since.corrections}) ? link('/reports?list=corrections', translate('list_corrections')) :
                                                   null
   ];

@@ -22,7 +22,7 @@ function redundantColumns(name: string, {rows}: Table<Row<AnyTable>>): string[] 
       ['vouched_by', 'receipt_vouched_by'].filter((column) => !rows.some((row) => isOneSided(row[column])));
   return [
     ...figureColumns, ...name === 'certificates' ? ['printed_number', ...vouchers] : [],
-    ...rows.some(({origins}) => origins) ? ['origin'] : []
+    ...name === 'indicators' ? ['group_name'] : [], ...rows.some(({origins}) => origins) ? ['origin'] : []
   ];
 }
 
@@ -50,8 +50,9 @@ export async function showTable(ledger: Ledger, page: HTMLElement, path: string)
   const total =
       table.more || offset > 0 ? Number((await ledger.sums(name as AnyTable, conditions))['rows']) : rows.length;
   const style = {table: name, missing: missingIn(ledger, name, table), countries};
-  // A column that the query filters by equality is the same in all rows.
-  const hidden = [...redundantColumns(name, table), ...Object.keys(conditions)];
+  // A column that the query filters by equality is the same in all rows, unless the value is a list.
+  const fixed = Object.keys(conditions).filter((column) => !conditions[column]?.includes(','));
+  const hidden = [...redundantColumns(name, table), ...fixed];
   const columns = shownColumns(table, rows, style.missing).filter((column) => !hidden.includes(column));
   const isBook = table.columns.includes('section');
   const signs = isBook && signsFor(ledger, conditions['participant']);

@@ -54,8 +54,8 @@ export function shownColumns(
 
 /// The columns in which 1 is shown as "yes", and 0 as an empty cell.
 const flagColumns = [
-  'unconnected', 'frozen', 'contested', 'presented_twice', 'unknown_origin', 'covers_exports', 'covers_unknown',
-  'outdated'
+  'applies', 'unconnected', 'frozen', 'contested', 'presented_twice', 'unknown_origin', 'covers_exports',
+  'covers_unknown', 'outdated'
 ];
 
 /// The columns that hold a participant's code.

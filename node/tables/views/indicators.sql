@@ -2,12 +2,25 @@
 -- thresholds of increasing severity for an anomaly's absolute value. They are this program's defaults and have no
 -- official status. If an indicator never appears in the view `anomalies`, the column `not_here` explains why. On a
 -- network with confidential values, the column `computed_by` states who can compute an indicator that needs prices.
-CREATE VIEW indicators(indicator, name, unit, watch, ask, urgent, minimum, benign_cause, not_here, computed_by) AS
+-- `applies` is false if the network's rules, or the prices that this file lacks, leave an indicator nothing to find.
+-- The overview (anomaly_overview.h) lists the anomalies with the same `group_name` as one item.
+CREATE VIEW indicators(indicator, name, unit, watch, ask, urgent, minimum, benign_cause, not_here, computed_by, applies,
+                       group_name) AS
 SELECT *, CASE WHEN NOT (SELECT is_confidential FROM value_privacy) THEN NULL
                WHEN column1 = 'A02' THEN 'only the exporter and the importer'
                WHEN column1 = 'A03' THEN 'everybody, but dollars only by the reporting participant until its total is proven'
                WHEN column1 IN ('A07', 'A15') THEN 'only the exporter, or an importer for its own imports'
-               WHEN column1 = 'A28' THEN 'only the re-exporter, or a partner that both supplied and bought the goods' END
+               WHEN column1 = 'A28' THEN 'only the re-exporter, or a partner that both supplied and bought the goods' END,
+       CASE WHEN column9 IS NOT NULL THEN 0
+            WHEN column1 IN ('A02', 'A07', 'A15', 'A28') THEN
+              NOT (SELECT is_confidential FROM value_privacy) OR EXISTS (SELECT 1 FROM odd_prices WHERE carat_cents >= 0)
+                OR EXISTS (SELECT 1 FROM odd_arrivals WHERE priced_cents > 0)
+            WHEN column1 IN ('A34', 'A35', 'A42') THEN EXISTS (SELECT 1 FROM partial_coverage)
+                                                      OR EXISTS (SELECT 1 FROM event_cert_record)
+            WHEN column1 BETWEEN 'A36' AND 'A46' THEN (SELECT has_write_offs FROM rules_features)
+            ELSE 1 END,
+       CASE WHEN column1 IN ('A01', 'A17', 'A33') THEN 'differing_weights' WHEN column1 = 'A15' THEN 'unusual_digits'
+            WHEN column1 = 'A20' THEN 'round_trips' END
 FROM (VALUES
 ('A01', 'declared and received carats differ, excluding goods in transit', '%', 5, 15, NULL, '',
  'goods that were lost, seized or refused', NULL),
@@ -60,7 +73,7 @@ FROM (VALUES
  NULL),
 ('A27', 'an office voids a large share of its certificates', '%', 5, 10, NULL, '20 certificates', 'a faulty printer',
  NULL),
-('A28', 'the price per carat changes between import and re-export', '%', 0, NULL, NULL, '',
+('A28', 'the price per carat changes between import and re-export by -40% or +60%', '%', 40, NULL, NULL, '',
  'mixed goods that were sorted', NULL),
 ('A29', 'a need for assistance has received no offer', 'days', 180, 365, NULL, '',
  'assistance was agreed outside the ledger', NULL),
@@ -90,7 +103,9 @@ FROM (VALUES
 ('A45', 'a motion added declared stock', 'carats', 0, NULL, NULL, '', 'goods that arrived while a government was connecting',
  NULL),
 ('A46', 'a large write-off was undone', 'carats', 1000, 10000, NULL, '', 'a write-off that was entered twice, or mistyped',
- NULL));
+ NULL),
+('A47', 'carats returned to stock, or lost a restricted origin, on one government''s word', 'carats', 0, 1000, NULL,
+ '100 carats, or half of the record', 'a cancelled sale, a misplaced decimal point, or lawful polishing', NULL));
 
 -- The anomalies of all indicators. An anomaly is a reason to investigate, and is not proof of wrongdoing. The columns
 -- are:
@@ -112,6 +127,7 @@ FROM (VALUES
 CREATE VIEW anomalies AS
 SELECT indicator, subject, period, quantity, value, detail,
        CASE WHEN quantity = 'report_days_late' THEN 'ask'  -- The thresholds of A26 count missing reports.
+            WHEN quantity = 'banned_write_off_carats' THEN 'watch'
             WHEN abs(CAST(value AS REAL)) >= urgent THEN 'urgent' WHEN abs(CAST(value AS REAL)) >= ask THEN 'ask'
             ELSE 'watch' END AS level,
        observed, baseline, sample_size, missing_carats, first_number, last_number
@@ -187,4 +203,6 @@ FROM (
   SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a45
   UNION ALL
   SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a46
+  UNION ALL
+  SELECT indicator, subject, period, quantity, value, detail, NULL, NULL, NULL, NULL, first_number, NULL FROM a47
 ) CROSS JOIN indicators USING (indicator);

@@ -195,7 +195,7 @@ SELECT indicator, subject, period, quantity, iif(is_shown OR indicator IN ('A02'
 FROM (
   SELECT *, indicator IN ('A01', 'A04', 'A05', 'A08', 'A09', 'A10', 'A13', 'A14', 'A15', 'A16', 'A17', 'A18',
                           'A19', 'A20', 'A21', 'A23', 'A24', 'A26', 'A27', 'A29', 'A30', 'A31', 'A32', 'A33',
-                          'A34', 'A35', 'A36', 'A37', 'A38', 'A39', 'A40', 'A41', 'A42', 'A43', 'A44', 'A45', 'A46')
+                          'A34', 'A35', 'A36', 'A37', 'A38', 'A39', 'A40', 'A41', 'A42', 'A43', 'A44', 'A45', 'A46', 'A47')
             OR quantity IN ('reported_export_certs_vs_ledger_pct', 'reported_export_carats_vs_ledger_pct',
                             'reported_import_certs_vs_ledger_pct', 'reported_import_carats_vs_ledger_pct') AS is_shown
   FROM anomalies

@@ -72,7 +72,7 @@ TEST_F(IndicatorsTest, FindNothingOnAnEmptyLedger) {
   auto rows = database_->prepare("SELECT indicator FROM indicators WHERE not_here IS NULL ORDER BY 1");
   int here = 0;
   for (auto more = rows->step(); more && *more; more = rows->step(), ++here) EXPECT_EQ(found(rows->text(0)), Lines());
-  EXPECT_EQ(here, 41);
+  EXPECT_EQ(here, 42);
 }
 
 TEST_F(IndicatorsTest, A01CaratsThatLeftAndArrived) {

@@ -99,7 +99,8 @@ TEST_F(Rules5Views, BalancesKeepExhaustedLotsAndFollowUndosAndCorrections) {
   EXPECT_EQ(balances(), Lines{"EC BW 1 10000 3000 0 7000"});
   EXPECT_EQ(rows("SELECT origins, sources, cancelled FROM written_off"), Lines{"BW BW-0000001:7000.00 1"});
   EXPECT_EQ(rows("SELECT weight_centicarats, undone_centicarats FROM written_off"), Lines{"0 700000"});
-  EXPECT_EQ(anomalies(), (Lines{"A37 100 EC-1-W1 by EC", "A46 7000.00 EC-1-W1 undid a write-off"}));
+  EXPECT_EQ(anomalies(), (Lines{"A37 100 EC-1-W1 by EC", "A46 7000.00 EC-1-W1 undid a write-off",
+                                "A47 7000.00 BW-0000001: returned to stock"}));
 
   sign(amend_receipt(world_, kNumber, {{"carats", "9000.00"}}));
   accept(world_, root("EC"), sign_correction(latest_correction(world_, kNumber)));

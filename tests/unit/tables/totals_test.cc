@@ -471,6 +471,14 @@ TEST_F(TotalsTest, AValueThatDoesNotOpenIsADutyUntilTheReceiptStatesAnother) {
   EXPECT_EQ(duties("value does not open"), Lines{});
 }
 
+TEST_F(TotalsTest, PriceIndicatorsApplyOnceAPriceOpens) {
+  const std::string query = "SELECT indicator FROM indicators WHERE computed_by IS NOT NULL AND NOT applies";
+  export_to({"IN"});
+  EXPECT_EQ(played_.rows(query), (Lines{"A02", "A07", "A15", "A28"}));
+  export_to({"EC"});
+  EXPECT_EQ(played_.rows(query), Lines{});
+}
+
 TEST_F(TotalsTest, IndicatorsStateWhoCanComputeThem) {
   const std::string query = "SELECT indicator FROM indicators WHERE computed_by IS NOT NULL";
   EXPECT_EQ(played_.rows(query), (Lines{"A02", "A03", "A07", "A15", "A28"}));

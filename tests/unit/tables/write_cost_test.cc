@@ -498,6 +498,7 @@ TEST_F(ExtremeHistoryTest, RoundTripsOfOtherPartiesAndYearsAreNotSearched) {
     EXPECT_GT(read(target + "IN&period.from=2007&period.to=2007Q4", "value", scope).steps, 2 * kFixedSteps);
     EXPECT_LE(read(target + "IN&period.from=2008&period.to=2008Q4", "value", scope).steps, kFixedSteps);
     EXPECT_LE(read(target + "EC", "value", scope).steps, kFixedSteps);
+    EXPECT_LE(read(target + "EC&overview=1", "value", scope).steps, kFixedSteps);
   }
 }
 
@@ -579,6 +580,25 @@ TEST_F(ExtremeHistoryTest, CorrectedReplacementsAreFollowedOnce) {
     write(Batching::kAllBlocks);
     return read("dollars?participant=BW", "cents").steps;
   });
+}
+
+TEST_F(ExtremeHistoryTest, OneSidedEffectsReadEachCorrectionOnceAndNoOtherTrade) {
+  test::accept(world_, test::root("AE"), R"({"action":"ban.impose","origin":"BW","instrument":"Act 1"})");
+  const std::string number = test::certificate_number("EC", ++serial_);
+  sign_as("EC", test::reexport(world_, number, "IN", {{kOpeningLot, 100}}, "BW"));
+  const auto cost = [this] { return read("anomalies?indicator=A47&overview=1", "value").steps; };
+  expect_linear_growth([&](int corrections) {
+    for (int index = 0; index < corrections; ++index) {
+      sign_as("EC", test::ship(number));
+      sign_as("EC", test::undo_step(world_, number, "shipment"));
+    }
+    write(Batching::kAllBlocks);
+    return cost();
+  });
+  EXPECT_LE(read("anomalies?indicator=A01,A17&overview=1", "value").steps, kFixedSteps);
+  const std::int64_t before = cost();
+  add_history(50);
+  expect_no_growth({{"A47", before}}, {{"A47", cost()}});
 }
 
 TEST_F(ExtremeHistoryTest, EachCorrectionReadsOnlyItsOwnSupplements) {

@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "node/ledger/reports/period.h"
+#include "node/tables/csv.h"
+#include "node/tables/named_cells.h"
 #include "node/tables/rows.h"
 #include "proto/base/civil_time.h"
 #include "tests/unit/ledger/scenario_runner.h"
@@ -40,6 +42,11 @@ class YearTest : public testing::Test {
       all.push_back(row);
     }
     return all;
+  }
+
+  static Result<QueryResult> anomalies(const std::string& conditions) {
+    Database database = Database::open(file(), Database::Mode::kRead).value();
+    return run_query(database, parse_query("anomalies?limit=1000&" + conditions).value());
   }
 
   static std::vector<std::string> lines_of(const std::string& name) {
@@ -154,6 +161,40 @@ TEST_F(YearTest, PlantedAnomaliesAreFound) {
   for (const std::string& line : expected) {
     const std::string without_detail = line.substr(0, line.rfind(','));
     EXPECT_TRUE(all.contains(without_detail)) << without_detail;
+  }
+}
+
+// figures.test.mjs checks that the console shows all rows of an overview of this size.
+TEST_F(YearTest, TheOverviewHasEveryPlantedAnomalyInSixtyRows) {
+  const QueryResult overview = anomalies("overview=1").value();
+  EXPECT_LE(overview.rows.size(), 60U);
+  const std::string text = to_csv(overview);
+  for (const std::string& line : lines_of("expected-anomalies.csv"))
+    EXPECT_TRUE(text.contains(line.substr(0, line.rfind(',') + 1))) << line;
+  int cases = 0;
+  for (const auto& row : overview.rows)
+    cases +=
+        cell_text(overview, row, "quantity").ends_with("_group") ? std::stoi(cell_text(overview, row, "value")) : 1;
+  EXPECT_EQ(std::to_string(cases), rows("SELECT count(*) FROM anomalies").at(0));
+  EXPECT_TRUE(rows("SELECT 1 FROM anomalies JOIN indicators USING (indicator) WHERE NOT applies").empty());
+}
+
+TEST_F(YearTest, AParticipantsRoundTripsAreGroupedByPartnerAndQuarter) {
+  const QueryResult trips = anomalies("overview=1&indicator=A20&party=EC&period=2007Q1").value();
+  std::vector<std::string> lines;
+  lines.reserve(trips.rows.size());
+  for (const auto& row : trips.rows)
+    lines.push_back(cell_text(trips, row, "subject") + " " + cell_text(trips, row, "detail"));
+  EXPECT_EQ(lines, (std::vector<std::string>{
+                       "EC EC-0002815 came back as CH-0003409", "EC EC-0002808 came back as IN-0001208",
+                       "EC/AE 2 anomalies with 16214.69 carats", "EC/IL 3 anomalies with 6989.21 carats"}));
+}
+
+TEST_F(YearTest, AnInvalidConditionOfTheOverviewIsNamed) {
+  for (const std::string query : {"overview=yes", "overview=1&sums=", "overview=1&order=value", "indicator=A01,17"}) {
+    const auto result = anomalies(query);
+    ASSERT_FALSE(result) << query;
+    EXPECT_EQ(result.error().field, query.substr(0, query.find('=')));
   }
 }
 

@@ -74,6 +74,17 @@ export const anomalyTexts = {
   odd_A44: 'The importing office accepted {value} carats as an exception to its import ban.',
   odd_A45: 'A motion added {value} carats of declared stock, as lot {first}.',
   odd_A46: 'Correction {first} undid a write-off, and returned {value} carats to stock.',
+  odd_returned_carats: '{value} carats of {first} returned to stock without a second government’s signature.',
+  odd_lost_origin_carats:
+      '{value} carats of an embargoed or banned origin left the stock or lost that origin, without a ' +
+      'second government’s signature. See {first}.',
+  odd_banned_write_off_carats:
+      '{value} carats of {first} were written off as processed. Another participant bans their origin.',
+  odd_differing_weights_group: 'Declared and received weights differ',
+  odd_round_trips_group: 'Goods came back to their exporter within 90 days',
+  odd_unusual_digits_group: 'Declared values have unusual first digits',
+  odd_banned_write_offs_group: 'Processed goods whose origin another participant bans',
+  odd_came_back: '{value} carats came back within 90 days. Partner: {country}.',
   odd_importer_vs_declared_pct: 'The importing trader reported {first} carats. The certificate states {second} carats.',
   odd_importer_vs_confirmed_pct: 'The importing trader reported {first} carats. The office confirmed {second} carats.',
   odd_confidential:

@@ -66,6 +66,7 @@ export const nameTexts = {
   name_reported_import: 'imported, in the latest reports',
   name_outdated: 'outdated',
   name_omitted_entries: 'values missing from the total',
+  name_applies: 'applies here',
   name_computed_by: 'who can see the prices needed for this indicator',
   name_flow: 'direction of trade',
   name_quarter: 'quarter',
