@@ -96,6 +96,7 @@ class Assessor::Search {
     find_notes(certificate, findings, result);
     search_comparisons(certificate, findings, result);
     search_motions(certificate, findings, result);
+    search_lost_corrections(certificate, findings, result);
     admit(findings, true, result);
     if (ledger::is_in_use(certificate) && certificate.state() != v1::CERTIFICATE_STATE_REPLACED) {
       if (inherits) add_sources(certificate, false, result);
@@ -267,9 +268,17 @@ class Assessor::Search {
     attempt(Facts::kComparisons, result, [&] { find_comparisons(rules(), *lister_, certificate, findings); });
   }
 
+  void search_lost_corrections(const v1::CertificateRecord& certificate, Findings& findings, Concerns& result) const {
+    if (!certificate.replaces_corrected()) return;
+    if (lister_ == nullptr)
+      result.unexamined.insert(Facts::kCorrections);
+    else
+      attempt(Facts::kCorrections, result, [&] { find_steps_undone_before_loss(state_, certificate, findings); });
+  }
+
   void search_motions(const v1::CertificateRecord& certificate, Findings& findings, Concerns& result) {
-    if (lister_ == nullptr || !awaits_release(certificate) || !may_search(certificate, result)) return;
-    if (!std::exchange(has_listed_motions_, true))
+    if (lister_ == nullptr || !awaits_release(certificate)) return;
+    if (may_search(certificate, result) && !std::exchange(has_listed_motions_, true))
       attempt(Facts::kRestrictions, result, [&] { proposals_ = proposed_measures(rules(), *lister_); });
     // One participant could open too many motions, which must not change every headline.
     if (proposals_)
@@ -301,7 +310,9 @@ class Assessor::Search {
       return;
     }
     Findings findings;
-    attempt(Facts::kSources, result, [&] { mines_.find_in_earlier_mines(rules(), certificate, findings); });
+    attempt(Facts::kSources, result, [&] {
+      if (!mines_.find_in_earlier_mines(rules(), certificate, findings)) result.unexamined.insert(Facts::kMineRecords);
+    });
     admit(findings, true, result);
   }
 
@@ -353,13 +364,14 @@ class Assessor::Search {
     }
   }
 
-  /// Its notes are not read, because they are no longer checks once the goods are received.
   Concerns of_source(const v1::CertificateRecord& import, bool hides_findings) {
     Concerns result;
     result.hides_findings = hides_findings;
     Findings findings = own_findings(import, result);
     // The search for hidden origins tests that origin against the bans of the re-export's own importer.
     std::erase_if(findings, [](const Finding& one) { return one.concern.code() == "origin_unstated"; });
+    // Notes are not checks once an office has confirmed the goods, so nobody would inherit them.
+    if (import.unchecked()) find_notes(import, findings, result);
     search_comparisons(import, findings, result);
     const bool is_readable = may_read(key_of(import));
     admit(findings, is_readable, result);

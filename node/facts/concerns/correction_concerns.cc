@@ -106,6 +106,10 @@ void find_undone_steps(const v1::CertificateRecord& certificate, const AppliedCo
   }
 }
 
+void require_all_corrections(const v1::CertificateRecord& certificate, const AppliedCorrections& applied) {
+  if (!(applied.empty() ? certificate.last_correction() : applied.back().previous()).empty()) throw RecordUnavailable{};
+}
+
 v1::CorrectionRecord load_named_correction(const StateReader& state, const std::string& id) {
   auto correction = ledger::Transaction(state).find<v1::CorrectionRecord>(id);
   return correction ? *std::move(correction) : throw RecordUnavailable{};
@@ -125,7 +129,21 @@ void find_applied_corrections(const StateReader& state, const v1::CertificateRec
   }
   find_amendments(certificate, applied, findings);
   find_undone_steps(certificate, applied, findings);
-  if (!(applied.empty() ? certificate.last_correction() : applied.back().previous()).empty()) throw RecordUnavailable{};
+  require_all_corrections(certificate, applied);
+}
+
+void find_steps_undone_before_loss(const StateReader& state, const v1::CertificateRecord& certificate,
+                                   Findings& findings) {
+  if (!ledger::is_in_use(certificate)) return;
+  std::string number = certificate.replaces();
+  for (int passed = 0; !number.empty(); ++passed) {
+    const auto lost = ledger::Transaction(state).find<v1::CertificateRecord>(number);
+    if (!lost || passed == kLostCertificatesMax) throw RecordUnavailable{};
+    const AppliedCorrections applied = applied_corrections(state, lost->last_correction());
+    find_undone_steps(certificate, applied, findings);
+    require_all_corrections(*lost, applied);
+    number = lost->replaces();
+  }
 }
 
 void find_pending_corrections(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,

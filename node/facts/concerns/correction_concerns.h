@@ -16,6 +16,10 @@ namespace kimberlite::facts {
 /// kAppliedCorrectionsMax of them.
 void find_applied_corrections(const StateReader& state, const v1::CertificateRecord& certificate, Findings& findings);
 
+/// Appends the steps that were undone on the lost certificates that this one replaces. Throws RecordUnavailable.
+void find_steps_undone_before_loss(const StateReader& state, const v1::CertificateRecord& certificate,
+                                   Findings& findings);
+
 /// Appends a concern for each correction that can still be signed at the ledger time `now`.
 void find_pending_corrections(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
                               Findings& findings);

@@ -88,18 +88,22 @@ void MineSearch::find_in_own_mines(const ledger::Context& context, const v1::Cer
   find_in_mines(context, state_, certificate, note_work_bytes_, findings);
 }
 
-void MineSearch::find_in_earlier_mines(const ledger::Context& context, const v1::CertificateRecord& certificate,
+bool MineSearch::find_in_earlier_mines(const ledger::Context& context, const v1::CertificateRecord& certificate,
                                        Findings& findings) {
+  if (certificate.allocated()) return false;
   std::deque<std::string> queue;
   std::set<std::string> seen;
+  bool is_complete = true;
   const auto enqueue_sources = [&](const v1::CertificateRecord& shipment) {
-    if (shipment.allocated()) return;
+    if (shipment.allocated()) {
+      is_complete = false;
+      return;
+    }
     for (const v1::Source& source : shipment.sources())
       if (queue.size() <= kEarlierRecordsMax && is_certificate_id(source.number()) &&
           seen.insert(source.number()).second)
         queue.push_back(source.number());
   };
-  if (certificate.allocated()) return;
   // The certificate has inherited the concerns of its direct sources.
   for (const v1::Source& source : certificate.sources())
     if (is_certificate_id(source.number())) seen.insert(source.number());
@@ -123,7 +127,9 @@ void MineSearch::find_in_earlier_mines(const ledger::Context& context, const v1:
   } catch (const SearchLimitReached&) {
     findings.push_back({make_concern("search_limit", ConcernLevel::kNote, "", 0)});
     findings.back().concern.source = queue.front();
+    return false;
   }
+  return is_complete;
 }
 
 }  // namespace kimberlite::facts

@@ -28,8 +28,9 @@ class MineSearch {
   void find_in_own_mines(const ledger::Context& context, const v1::CertificateRecord& certificate, Findings& findings);
 
   /// Does the same for the shipments behind the certificate's direct sources, the nearest first. It does not pass an
-  /// allocation, which does not track the stones. At a limit, it appends a note. Throws RecordUnavailable.
-  void find_in_earlier_mines(const ledger::Context& context, const v1::CertificateRecord& certificate,
+  /// allocation, which does not track the stones. At a limit, it appends a note. Returns false if either left
+  /// shipments unexamined. Throws RecordUnavailable.
+  bool find_in_earlier_mines(const ledger::Context& context, const v1::CertificateRecord& certificate,
                              Findings& findings);
 
  private:
