@@ -93,9 +93,10 @@ void ChainConcerns::add(const std::string& id, const boost::json::object& record
   for (const boost::json::value& name : record.at("unchecked").as_array())
     unchecked_.missing.insert(facts::facts_named(text_of(name)).value_or(facts::Facts::kSources));
   if (!record.contains("not_examined")) {
-    // A node of release 0.5.0 examines none of these.
+    // A node of release 0.5.0 examines none of these fully.
     using enum facts::Facts;
-    unchecked_.unexamined.insert({kNotes, kComparisons, kIndirectRestrictions, kMineRecords, kEarlierShipments});
+    unchecked_.unexamined.insert(
+        {kCorrections, kNotes, kComparisons, kIndirectRestrictions, kMineRecords, kEarlierShipments});
     return;
   }
   for (const boost::json::value& name : record.at("not_examined").as_array())
@@ -154,7 +155,7 @@ Result<ChainConcerns> ChainConcerns::from_node(const Context& context, const std
     return !one.source.empty() && (ids.all.contains(one.source) || ids.reexports.contains(one.record));
   });
   // The chain has those records, and each was assessed.
-  for (const auto facts : {facts::Facts::kMineRecords, facts::Facts::kEarlierShipments})
+  for (const auto facts : {facts::Facts::kCorrections, facts::Facts::kMineRecords, facts::Facts::kEarlierShipments})
     chain.unchecked_.unexamined.erase(facts);
   chain.arrange();
   return chain;

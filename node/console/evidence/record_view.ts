@@ -52,13 +52,14 @@ export function concernsOf({concerns, names, certificate}: Verified): Child {
   return concernPanel({...whole, concerns: named}, localNames(names), {detail});
 }
 
-/// Renders what the node's check adds to the records that the page shows, or returns null if it adds nothing.
+/// Renders the node's verdict, and the concerns that the page's records lack. Returns null if neither matters.
 export function checkView(file: Verified, {outcome, now, check}: Comparison): Child {
   if (!check?.verdict) return null;
   const shown = outcome === 'outdated' ? now : file;
   const further = furtherConcerns(check, shown);
-  if (shown && further.length === 0 && !isPartial(check)) return null;
-  const {title, order, office} = check.verdict;
+  const {headline, title, order, office} = check.verdict;
+  const doubtsProof = outcome !== 'outdated' && !('chain' in file) && headline !== 'valid';
+  if (shown && further.length === 0 && !isPartial(check) && !doubtsProof) return null;
   return card(translate('evidence_node_check'), [
     padded(
         h('p', {}, h('b', {}, translateSchemaText(title))),

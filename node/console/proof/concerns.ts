@@ -20,7 +20,8 @@ export interface ProvenAssessment {
 }
 
 /// The groups of facts that can be beyond a file, in the order in which they are listed. They change no verdict.
-export const unexaminedFacts = ['notes', 'comparisons', 'indirect_restrictions', 'mine_records', 'earlier_shipments'];
+export const unexaminedFacts =
+    ['corrections', 'notes', 'comparisons', 'indirect_restrictions', 'mine_records', 'earlier_shipments'];
 
 const levels = ['stop', 'check', 'note'];
 const wholeBasisPoints = 10_000n;
@@ -176,7 +177,10 @@ class Search {
     const lot = !imported && this.records.find('lot', source);
     if (imported) search.goods(imported, {followsSources: false});
     if (imported && imported['sources'].length > 0) this.unexamined.add('earlier_shipments');
+    // Notes are not checks once an office has confirmed the goods, so nobody would inherit them.
+    if (imported && imported['unchecked']) search.attachedNotes(imported);
     if (lot) search.lot(lot);
+    search.unexamined.forEach((facts) => this.unexamined.add(facts));
     if (search.unchecked.size > 0) this.unchecked.add('sources');
     for (const one of search.found)
       if (one.level !== 'note' && !concernsOfNewDraws.includes(one.code))
@@ -234,12 +238,18 @@ class Search {
 
   private certificate(certificate: Message): void {
     this.goods(certificate);
-    // The files of earlier releases have no notes, and keep their verdicts.
-    this.attempt('notes', () => findAttachedNotes(this.records, certificate, this.found), this.unexamined);
+    this.attachedNotes(certificate);
+    // Only a node looks for the steps that were undone on a lost certificate.
+    if (certificate['replacesCorrected']) this.unexamined.add('corrections');
     this.unexamined.add('comparisons').add('indirect_restrictions');
   }
 
-  /// Finds all concerns of a certificate except its notes, which no re-export inherits.
+  /// The files of earlier releases have no notes, and keep their verdicts.
+  private attachedNotes(certificate: Message): void {
+    this.attempt('notes', () => findAttachedNotes(this.records, certificate, this.found), this.unexamined);
+  }
+
+  /// Finds all concerns of a certificate except its notes.
   private goods(certificate: Message, {followsSources = true} = {}): void {
     findInRecord(certificate, this.nowMs, this.found);
     if (certificate['secondPapers'] > 0 && !this.attempt('incidents', () => this.duplicateReports(certificate)))

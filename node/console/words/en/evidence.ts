@@ -53,7 +53,8 @@ export const evidenceTexts = {
   evidence_reserved_node_stop: 'The file is unaltered, but this server says that the goods must be stopped',
   evidence_reserved_node_stop_text: 'Do not release the goods. Read the result of this server’s check below.',
   evidence_reserved_node_check: 'The file is unaltered, but this server found concerns',
-  evidence_reserved_node_check_text: 'The file does not show them. Read the result of this server’s check below.',
+  evidence_reserved_node_check_text:
+      'The file does not show every concern. Read the result of this server’s check below.',
   evidence_reserved_node_partial: 'The file is unaltered, but this server’s check is incomplete',
   evidence_reserved_node_partial_text:
       'This server did not give you a complete check, so there may be further concerns.',
