@@ -7,6 +7,7 @@
 
 #include "kimberlite/v1/motions.pb.h"
 #include "node/facts/concerns/restriction_concerns.h"
+#include "node/facts/phase.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/lookups/import_bans.h"
 #include "node/ledger/lookups/origin_set.h"
@@ -54,10 +55,12 @@ void find_unapplied_restrictions(const ledger::Context& context, const v1::Certi
 
   // The rules test the bans at the receipt, and not again after a correction.
   if (!ledger::is_confirmed(certificate) || certificate.last_correction().empty()) return;
-  if (const auto found =
-          ledger::find_import_ban(context.transaction, context.rules_version,
-                                  ledger::acting_participant(context, certificate.importer()), certificate))
-    findings.push_back({concern_of_ban("received_despite_ban", ConcernLevel::kCheck, found->ban)});
+  const auto found = ledger::find_import_ban(context.transaction, context.rules_version,
+                                             ledger::acting_participant(context, certificate.importer()), certificate);
+  if (!found) return;
+  Concern concern = concern_of_ban("received_despite_ban", ConcernLevel::kCheck, found->ban);
+  // A ban that was entered later would not have stopped the goods, even with the right details.
+  if (concern.at.value <= certificate.received_ms()) findings.push_back({std::move(concern)});
 }
 
 std::optional<std::vector<ProposedMeasure>> proposed_measures(const ledger::Context& context,
@@ -85,7 +88,9 @@ std::optional<std::vector<ProposedMeasure>> proposed_measures(const ledger::Cont
 void find_proposed_measures(const std::vector<ProposedMeasure>& proposals, const v1::CertificateRecord& certificate,
                             Findings& findings) {
   for (const auto& [target, is_embargo, concern] : proposals)
-    if (target == certificate.exporter() || (is_embargo && ledger::origins_of(certificate).known.contains(target)))
+    if (target == certificate.exporter() ||
+        (target == certificate.importer() && is_in_phase(certificate, {kUnshipped})) ||
+        (is_embargo && ledger::origins_of(certificate).known.contains(target)))
       findings.push_back({concern});
 }
 

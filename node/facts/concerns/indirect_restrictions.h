@@ -38,7 +38,7 @@ struct ProposedMeasure {
 std::optional<std::vector<ProposedMeasure>> proposed_measures(const ledger::Context& context,
                                                               const StateLister& lister);
 
-/// Appends the proposals that would cover the certificate's exporter or one of its origins.
+/// Appends the proposals that would cover the certificate's exporter, an origin or, before shipment, its importer.
 void find_proposed_measures(const std::vector<ProposedMeasure>& proposals, const v1::CertificateRecord& certificate,
                             Findings& findings);
 
