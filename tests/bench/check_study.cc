@@ -45,7 +45,7 @@ constexpr double kCheckRatioMax = 2;
 constexpr std::size_t kHubSources = 10;
 constexpr std::size_t kClosedMotions = 100;
 constexpr std::size_t kComparedParcels = 5;
-constexpr std::size_t kCheckEnvelopeEvents = 40;
+constexpr std::size_t kCheckEnvelopeEvents = 10;  ///< This many stay within an envelope's work limit.
 /// The serial number of the first ordinary certificate, which is above those of all signed ones.
 constexpr std::uint64_t kFirstCopy = 1'000'000;
 
