@@ -204,6 +204,8 @@ test('an officer reads attached notes in the history, and the printed certificat
       /^Note attached\s+Issued on a forged invoice\s+India[^]*<b>Seen in Dubai<\/b>[^]*\nIssued\n/);
   assert.match(await textOf('.concern.check'), /forged invoice/);
   assert.equal(text.match(/Seen in Dubai/g).length, 1);
+  await browser.press('View chain of custody');
+  await browser.see('contain attached notes that traders and banks may not read');
 
   enterOwnNames();
   await enterConsignees(noted);
@@ -240,8 +242,8 @@ test('a visitor’s scan is neutral and fits a phone, and a typed number reveals
 });
 
 test('a visitor’s scan of banned goods is red, and gives no reason', async () => {
-  office.send('IN', {action: 'cert.ship', number: noted, seals: ['S-2']});
   office.send('EC', {action: 'ban.impose', origin: 'IN', instrument: 'Example Regulation'});
+  office.send('IN', {action: 'cert.ship', number: noted, seals: ['S-2']});
   const text = await check(scanned, 'red');
   assert.match(text, /DO NOT RELEASE YET\s+Ask the importing authority\.[^]*UTC\.\s+The paper must show/);
   assert.doesNotMatch(text, /Regulation|\bban/i);

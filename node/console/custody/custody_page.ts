@@ -41,6 +41,14 @@ function whyRefused({key}: Ledger): TextKey {
   return key?.kind === 'observer' ? 'custody_refused_observer' : 'custody_refused_anonymous';
 }
 
+/// Returns what an officer must know before giving the file to a trader or a bank.
+function disclosureOf({status}: Ledger, {hasPrices, concerns}: VerifiedEvidence): {isPrivate: boolean, text: string} {
+  const hasNotes = status.log_readers !== 'public' &&
+      [...concerns.values()].some((record) => record.concerns.some(({code}) => code === 'note_attached'));
+  const prices = translate(hasPrices ? 'custody_prices' : 'custody_no_prices');
+  return {isPrivate: hasPrices || hasNotes, text: hasNotes ? `${translate('custody_notes')} ${prices}` : prices};
+}
+
 class CustodyPage {
   private readonly id: string;
   private readonly lead = h('span');
@@ -108,7 +116,7 @@ class CustodyPage {
     replace(this.verification, h('p', {class: 'soft'}, translate('trust_checking')));
     const evidence = await this.files.fetchEvidence(this.ledger, this.id);
     const {verified} = evidence;
-    const {chain, omitsReexports, hasPrices, fingerprint} = verified;
+    const {chain, omitsReexports, fingerprint} = verified;
     const reported = this.concerns;
     this.concerns = withProvenConcerns(reported, provenConcerns(verified.concerns));
     const isSame = isSameChain(this.chain, chain, omitsReexports);
@@ -122,7 +130,7 @@ class CustodyPage {
         this.verification,
         verifiedMark({...verified, height: BigInt(verified.height)}, fingerprint, 'custody_verified'),
         hasUnverifiedSteps ? alertBox('attention', translate('custody_verified_sources')) : null);
-    replace(this.aboutFile, translate(hasPrices ? 'custody_prices' : 'custody_no_prices'));
+    replace(this.aboutFile, disclosureOf(this.ledger, verified).text);
     return evidence;
   }
 
@@ -151,12 +159,8 @@ class CustodyPage {
     await reportDownload(file);
     this.files.saveEvidence(evidence.file, this.id);
     const saved = translate('custody_saved', {file});
-    const {hasPrices} = evidence.verified;
-    replace(
-        this.notice,
-        alertBox(
-            hasPrices ? 'attention' : 'done', saved, ' ',
-            translate(hasPrices ? 'custody_prices' : 'custody_no_prices')));
+    const {isPrivate, text} = disclosureOf(this.ledger, evidence.verified);
+    replace(this.notice, alertBox(isPrivate ? 'attention' : 'done', saved, ' ', text));
   }
 }
 

@@ -17,6 +17,7 @@ export const custodyPageTexts = {
       'its operator.',
   custody_file: 'An evidence file holds these records and their signatures. Anyone can verify it without a server.',
   custody_no_prices: 'This file reveals no prices.',
+  custody_notes: 'The file and this page contain attached notes that traders and banks may not read.',
   custody_prices:
       'The file contains the declared prices of these shipments. Share it only with people who may see them.',
   custody_verify_file: 'Verify an evidence file',
