@@ -302,9 +302,9 @@ const firstPauseMs = 100;
 const pauseGrowth = 1.3;
 
 /// Returns the cache mode for `path`. API responses may contain restricted data, so the browser must not store them.
-/// A stored hash tile could be damaged, or belong to a log that this address served earlier.
+/// A stored tile could be damaged, or belong to a log that this address served earlier.
 function cacheOf(path: string): RequestCache {
-  return /^\/(v1\/|tile\/\d)/.test(path) ? 'no-store' : 'default';
+  return /^\/(v1|tile)\//.test(path) ? 'no-store' : 'default';
 }
 
 export function noResponse(): Refusal {
