@@ -200,7 +200,7 @@ test('the border verdict leads the holder of a receipt to its own check', async 
   kimberlite('prove', number, '--out', proof);
   assert.match(
       kimberlite('verify', proof),
-      /ALREADY USED.*\n.*If you hold an import receipt.*\nIMPORT CONFIRMED ACCORDING TO THIS FILE/);
+      /ALREADY USED.*\nNot examined: .*\n.*If you hold an import receipt.*\nIMPORT CONFIRMED ACCORDING TO THIS FILE/);
 });
 
 test('a log that is two days old does not show that a proof is current', async () => {

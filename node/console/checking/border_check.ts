@@ -17,10 +17,9 @@ export async function loadCheck(ledger: Ledger, query: Query<'check'>): Promise<
   ];
 }
 
-/// Returns true if a check may have left out a concern, so that its result must not be green. An assessment does not
-/// tell a trader that it lacks the authorities' notes and comparisons.
-export function isPartialCheck({key, status}: Ledger, {unchecked}: Assessment): boolean {
-  return unchecked.length > 0 || (key?.kind === 'trader' && status.log_readers !== 'public');
+/// Returns true if a node's check left out facts that an officer's full check has. Its result must not be green.
+export function isPartialCheck({unchecked, not_examined: unexamined = []}: Assessment): boolean {
+  return unchecked.length > 0 || unexamined.includes('notes');
 }
 
 /// Returns the ids of all certificates that have the number of a /v1/check row.

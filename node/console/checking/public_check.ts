@@ -83,7 +83,7 @@ async function findings(
   const concerns = assessment.concerns.filter(({code}) => code !== 'restricted' || verdict.name !== code);
   const {unchecked, not_examined: unexamined = []} = assessment;
   const namesFacts = unchecked.length + unexamined.length > 0 &&
-      (!isPartialCheck(ledger, assessment) || (ledger.key && ledger.key.kind !== 'trader'));
+      (!isPartialCheck(assessment) || (ledger.key && ledger.key.kind !== 'trader'));
   // Without these texts, concerns appear in the node's English.
   if (concerns.length > 0 || namesFacts) await loadTexts('concerns', 'concerns');
   const list = concernList(concerns, known);
@@ -114,7 +114,7 @@ export async function showChecked(
     let verdict = verdictOf(result, known);
     if (code.verdict) verdict = worst(await ledger.schema(), verdict, code.verdict);
     const isSound = ['valid', 'genuine'].includes(verdict.name);
-    const isPartial = verdict.name === 'genuine' || isPartialCheck(ledger, assessment);
+    const isPartial = isPartialCheck(assessment);
     const needsAdvice = isPartial && (ledger.key ? isSound : verdict.colour !== 'red');
     const advice = needsAdvice ? h('p', {}, translate(ledger.key ? 'scan_partial' : 'scan_sign_in')) : null;
     // The advice replaces the node's words. A local console may use a node of an earlier release, which sends green.

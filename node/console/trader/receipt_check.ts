@@ -66,8 +66,7 @@ function notes(checked: Row<'check'>): TextKey[] {
 
 /// Renders the verdict on a receipt that stands. The code's name, if it has one, must have been verified.
 function confirmation(
-    ledger: Ledger, checked: Row<'check'>, assessment: Assessment, code: ReceiptCode,
-    countries: Map<string, string>): HTMLElement {
+    checked: Row<'check'>, assessment: Assessment, code: ReceiptCode, countries: Map<string, string>): HTMLElement {
   const doubts = reservations(checked, assessment);
   const name = code.importer?.name;
   const weight = (column: ColumnName<'check'>) => checked[column] === undefined ? '' : carats(checked[column]);
@@ -83,7 +82,7 @@ function confirmation(
   ]);
   const unnamed: TextKey = code.token || code.envelope ? 'receipt_name_unregistered' : 'receipt_name_needs_code';
   const title = doubts.length > 0 ? 'receipt_with_reservations' : name ? 'receipt_confirmed' : 'receipt_unnamed';
-  const best = isPartialCheck(ledger, assessment) ? 'grey' : 'green';
+  const best = isPartialCheck(assessment) ? 'grey' : 'green';
   return verdictBox(
       title === 'receipt_confirmed' ? best : 'amber', title,
       [...doubts, name ? 'receipt_name_verified' : unnamed, ...notes(checked)],
@@ -113,7 +112,7 @@ export async function verifyReceipt(ledger: Ledger, code: ReceiptCode): Promise<
     return rejection('receipt_name_wrong', 'receipt_name_wrong_text');
   const countries = await localizedNames(ledger);
   return [
-    confirmation(ledger, checked, assessment, code, countries),
+    confirmation(checked, assessment, code, countries),
     payload && !checked['receipt_outdated'] ?
         h('div', {class: 'card pad'}, signedValues(payload, code.seed, countries),
           checked['supplement_date'] ? h('p', {}, translate('receipt_first_delivery')) : null) :
