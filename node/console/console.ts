@@ -66,6 +66,7 @@ import {pollForTrader, traderTaskCount} from './trader/shipments';
 import {addressProblem, refusedParameter, UnreadableAddress} from './ui/address';
 import {append, h, replace} from './ui/dom';
 import {clearIncomplete, onPageRetry, retryButton, updatePage} from './ui/failures';
+import {useAllIcons} from './ui/icons';
 import {followLinks, navigationSignal, redraw, startRouter} from './ui/router';
 import {beginSteps, clearNotice, followHistory} from './ui/step';
 import {loadRemedies, TextKey, translate, useEnglish} from './words/words';
@@ -276,6 +277,7 @@ for (const entering of ['input', 'drop']) addEventListener(entering, noteInput, 
 onFileDrop(
     window, (file) => shownLedger && void checkDroppedFile(shownLedger, file),
     () => shownLedger?.hasDocuments ?? false);
+useAllIcons();
 useEnglish(english);
 addEventListener('popstate', clearNotice);
 followLinks(({pathname}) => pageOf(pathname).here in pages, clearNotice);

@@ -1,7 +1,7 @@
 // Entry point of the standalone verifier: one HTML file that verifies evidence files and proofs without a node.
 import {VerifierView} from './evidence/verifier_view';
 import {h, replace} from './ui/dom';
-import {icon} from './ui/icons';
+import {icon, useAllIcons} from './ui/icons';
 import concernsAr from './words/concerns/ar.json';
 import concernsEn from './words/concerns/en.json';
 import concernsFr from './words/concerns/fr.json';
@@ -51,6 +51,7 @@ function changeLanguage(): void {
   draw();
 }
 
+useAllIcons();
 useEnglish({...publicEnglish, ...custodyTexts, ...evidenceTexts, ...concernsEn});
 const logo = h('span', {class: 'logo'}, icon('logo'), 'Kimberlite');
 replace(

@@ -93,16 +93,61 @@ const defaultTimeoutMs = 20_000;
 /// changes.
 let sharedSchema: {software: string, schema: Promise<Schema>}|undefined;
 
-export class Ledger {
-  /// The signed-in key, and the function that creates its access tokens. Change them with setKey().
-  key: Key|undefined;
-  createToken: (() => Promise<string>)|undefined;
-  /// Runs when the node refuses the key's access token. It can throw an error that explains why.
-  declare onRefused?: () => Promise<void>;
+/// The access tokens of the signed-in key. They are not part of Ledger, so that the public page's bundle can leave them
+/// out.
+class AccessTokens {
   private accessToken: Promise<string>|undefined;
   private tokenRenewalMs = 0;
   /// The participant whose node the current access token was created for.
   private tokenNode = '';
+
+  constructor(private readonly ledger: Ledger) {}
+
+  /// Discards the access token, so that the next request creates a new one.
+  discard(): void {
+    this.accessToken = undefined;
+  }
+
+  private async headers(path: string): Promise<Record<string, string>> {
+    const {key, status} = this.ledger;
+    // A delegate's key gives access only to documents' files. Elsewhere the node refuses its token, even for public
+    // data.
+    if (!key || (key.kind === 'delegate' && !path.startsWith('/v1/document/'))) return {};
+    if (!this.accessToken || Date.now() > this.tokenRenewalMs || this.tokenNode !== status.participant) {
+      this.tokenNode = status.participant;
+      this.accessToken = createAccessToken(key, status.chain_id, status.participant, nowMs());
+      this.tokenRenewalMs = Date.now() + 5 * 60_000;
+    }
+    const token = await this.accessToken.catch((error: unknown) => {
+      this.discard();
+      throw error;
+    });
+    return {Authorization: `Bearer ${token}`};
+  }
+
+  /// Calls the callback `send` with the access token's header for a request to `path`. A token is valid at one node
+  /// only, and the local console may switch to another node at any time. If the token is rejected after such a switch,
+  /// calls `send` once more with a new token.
+  async authorized<T>(path: string, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
+    const node = this.ledger.status.participant;
+    try {
+      return await send(await this.headers(path));
+    } catch (error) {
+      if (!(error instanceof Refusal) || error.reason !== 'PASS_REFUSED') throw error;
+      await this.ledger.onRefused?.();
+      await this.ledger.refresh();
+      if (this.ledger.status.participant === node) throw error;
+      return send(await this.headers(path));
+    }
+  }
+}
+
+export class Ledger {
+  /// The signed-in key and its access tokens. Change them with setKey().
+  key: Key|undefined;
+  tokens: AccessTokens|undefined;
+  /// Runs when the node refuses the key's access token. It can throw an error that explains why.
+  declare onRefused?: () => Promise<void>;
   /// The lowest block height among the table responses since the status was last read.
   heightMin = Infinity;
 
@@ -124,41 +169,9 @@ export class Ledger {
     return time !== undefined && Date.parse(String(time)) <= Date.parse(this.status.ledger_time);
   }
 
-  /// Discards the access token, so that the next request creates a new one.
-  discardAccessToken(): void {
-    this.accessToken = undefined;
-  }
-
-  private async headers(path: string): Promise<Record<string, string>> {
-    // A delegate's key gives access only to documents' files. Elsewhere the node refuses its token, even for public
-    // data.
-    if (!this.createToken || (this.key?.kind === 'delegate' && !path.startsWith('/v1/document/'))) return {};
-    if (!this.accessToken || Date.now() > this.tokenRenewalMs || this.tokenNode !== this.status.participant) {
-      this.tokenNode = this.status.participant;
-      this.accessToken = this.createToken();
-      this.tokenRenewalMs = Date.now() + 5 * 60_000;
-    }
-    const token = await this.accessToken.catch((error: unknown) => {
-      this.discardAccessToken();
-      throw error;
-    });
-    return {Authorization: `Bearer ${token}`};
-  }
-
-  /// Calls the callback `send` with the access token's header for a request to `path`. A token is valid at one node
-  /// only, and the local console may switch to another node at any time. If the token is rejected after such a switch,
-  /// calls `send` once more with a new token.
-  async authorized<T>(path: string, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
-    const node = this.status.participant;
-    try {
-      return await send(await this.headers(path));
-    } catch (error) {
-      if (!(error instanceof Refusal) || error.reason !== 'PASS_REFUSED') throw error;
-      await this.onRefused?.();
-      await this.refresh();
-      if (this.status.participant === node) throw error;
-      return send(await this.headers(path));
-    }
+  /// Calls the callback `send` with the headers that authenticate a request to `path`, if a key is signed in.
+  authorized<T>(path: string, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
+    return this.tokens?.authorized(path, send) ?? send({});
   }
 
   /// GETs `path`, or POSTs `body` to it, and returns the JSON response. Throws Refusal.
@@ -241,9 +254,7 @@ export const wasBehind = ({heightMin, status}: Ledger) => heightMin < status.fin
 /// Sets the key that authenticates requests and signs events.
 export function setKey(ledger: Ledger, key: Key|undefined): void {
   ledger.key = key;
-  ledger.createToken =
-      key && (() => createAccessToken(key, ledger.status.chain_id, ledger.status.participant, nowMs()));
-  ledger.discardAccessToken();
+  ledger.tokens = new AccessTokens(ledger);
 }
 
 /// Returns all rows of any table. Call it only for a file that the user has asked for.

@@ -179,7 +179,7 @@ export async function followLog(
       const final = reason === 'NOT_A_PARTICIPANT' || (reason === 'PASS_REFUSED' && connections === before);
       if (final && !signal.aborted) return ended(connections > 0);
     }
-    ledger.discardAccessToken();
+    ledger.tokens?.discard();
     await pause(pauseMs, signal);
   }
 }

@@ -47,14 +47,14 @@ export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode, onChec
   const ifRecorded = (number: string) => opening.then((ledger) => ledger.query('check', {number}))
                                              .then(([row]) => /\d-/.test(String(row?.['id'])) ? number : '', () => '');
   const check = async(): Promise<void> => {
+    replace(verdict, h('p', {class: 'soft'}, translate('asking')));
+    const [hasTexts] = await Promise.all([loadTexts('checks', 'seal_title'), verdictWords]);
+    if (!hasTexts) return replace(verdict, h('p', {class: 'warning', role: 'status'}, translate('no_answer')));
     const {meant, number = meant && await ifRecorded(meant)} = certificateId(input.value);
     if (!number) return replace(verdict, notANumber(meant));
     onCheck();
     const code = number === scanned.number ? scanned : {number, envelope: '', seed: ''};
     const cache = loadOfflineCache();
-    replace(verdict, h('p', {class: 'soft'}, translate('asking')));
-    const [hasTexts] = await Promise.all([loadTexts('checks', 'seal_title'), verdictWords]);
-    if (!hasTexts) return replace(verdict, h('p', {class: 'warning', role: 'status'}, translate('no_answer')));
     if (cache && code.envelope) append(verdict, checkQrCodeOffline(cache, code));
     try {
       const ledger = await opening;
