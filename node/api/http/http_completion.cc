@@ -65,9 +65,11 @@ guidance::CompletionContext completion_context(const HttpBackend& backend, const
       return guidance::TableResponse{tables::to_json(rows), !rows.stale_reason.empty()};
     });
   };
-  context.redact_record = [&](std::string_view key, std::optional<std::string> value) {
-    return access::redacted_record(reader, key, std::move(value), &snapshot).value_or(std::nullopt);
-  };
+  // With a redaction, the assessment cannot tell an absent record from a hidden one, and searches less.
+  if (reader.scope != access::AccessScope::kEverything)
+    context.redact_record = [&](std::string_view key, std::optional<std::string> value) {
+      return access::redacted_record(reader, key, std::move(value), &snapshot).value_or(std::nullopt);
+    };
   context.redact_refusal = [&](const StateReader& state, const OpenedEnvelope& envelope, ledger::Refusal refusal) {
     return access::redacted_refusal(state, snapshot.tip().block_time_ms, envelope, std::move(refusal));
   };
