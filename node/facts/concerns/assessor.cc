@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "kimberlite/v1/certificates.pb.h"
+#include "node/facts/cached_state.h"
 #include "node/facts/concerns/attached_concerns.h"
 #include "node/facts/concerns/correction_concerns.h"
 #include "node/facts/concerns/incident_concerns.h"
@@ -87,7 +88,10 @@ Concerns sorted(Concerns concerns) {
 class Assessor::Search {
  public:
   Search(const StateReader& state, TimeMs now, Audience audience)
-      : state_(state), now_(now), audience_(std::move(audience)) {}
+      : cached_(state),
+        state_(state.lister() == nullptr ? state : cached_),
+        now_(now),
+        audience_(std::move(audience)) {}
 
   Concerns of_certificate(const v1::CertificateRecord& certificate, bool inherits = true) {
     Concerns result;
@@ -444,7 +448,8 @@ class Assessor::Search {
     }
   }
 
-  const StateReader& state_;
+  const CachedState cached_;
+  const StateReader& state_;  ///< A file is not cached, because it limits the work by counting the reads.
   const TimeMs now_;
   const Audience audience_;
   std::optional<RulesView> rules_;
