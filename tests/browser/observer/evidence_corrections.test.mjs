@@ -154,6 +154,11 @@ async function assertAgreement(number) {
       summary.corrections.map((row) => withoutUnset({...row, action: '', applied: Date.parse(row.applied)})));
 
   const {records} = await jsonAt(`/v1/concerns?number=${[...concerns.keys()]}`);
+  // The node repeats the concern of a licence or note for the certificate, but a chain lists it once.
+  const isListed = ({text, values}) =>
+      values.licence && summary.concerns.some((one) => one.record.includes('/') && one.text === text);
+  for (const record of records)
+    if (!record.number.includes('/')) record.concerns = record.concerns.filter((concern) => !isListed(concern));
   for (const assessed of [[...concerns], records.map((one) => [one.number, one])]) {
     const found = assessed.flatMap(([record, own]) => own.concerns.map((concern) => ({record, ...concern})));
     assert.deepEqual(concernLines(found.filter(({source}) => !source)), concernLines(summary.concerns), number);

@@ -26,7 +26,11 @@ test('a re-export’s carats beyond its sources keep its own origin, and no sour
   assert.deepEqual(
       chain.shares.filter(({kind}) => kind === 'origin').map((one) => [one.name, one.centicarats]),
       [['BW', 100], ['NA', 25]]);
-  assert.deepEqual(concerns.get(numberOf(1)), {concerns: [], unchecked: ['incidents', 'restrictions']});
+  assert.deepEqual(concerns.get(numberOf(1)), {
+    concerns: [],
+    unchecked: ['incidents', 'restrictions'],
+    not_examined: ['notes', 'comparisons', 'indirect_restrictions']
+  });
 });
 
 test('equal thirds add up, and the first name gets the remainder', async () => {
