@@ -103,7 +103,7 @@ FROM visible WHERE audience = 'public' GROUP BY key;
 -- The citations that anybody may read: those of public records, those whose own party has published the file, and the
 -- submission and signatures of a review's report that a public document names. Another party's document discloses
 -- nothing, because that party need not even have the file. After a publication has ended, the citations that were
--- public stay so.
+-- public stay so. A note or an answer to an incident stays hidden, because it could warn a suspect.
 CREATE VIEW public_citations AS
 WITH former AS MATERIALIZED (SELECT * FROM former_publications)
 SELECT * FROM citations c
@@ -113,7 +113,8 @@ WHERE record GLOB 'meeting/*' OR record GLOB 'application/*' OR EXISTS (
     UNION ALL SELECT party, review FROM former WHERE digest = c.digest
       AND removed_height > (SELECT height FROM events WHERE log_index = c.log_index)
   ) d
-  WHERE d.party = c.party OR (c.record = 'review/' || d.review AND c.field = 'digest' AND (
+  WHERE (d.party = c.party AND c.action NOT IN ('cert.note', 'cert.close_incident'))
+    OR (c.record = 'review/' || d.review AND c.field = 'digest' AND (
     c.action = 'review.record' OR c.party IN (
       SELECT leader FROM reviews WHERE key = d.review AND NOT history
       UNION ALL SELECT party FROM reviews_signatures WHERE key = d.review AND dissent IS NULL AND dissent_digest IS NULL))));
@@ -130,7 +131,7 @@ FROM (
              FROM citations c
              WHERE c.digest = d.digest
                AND (removed_height IS NULL OR removed_height > (SELECT height FROM events WHERE log_index = c.log_index))
-               AND iif(d.review IS NULL, c.party = d.party,
+               AND iif(d.review IS NULL, c.party = d.party AND c.action NOT IN ('cert.note', 'cert.close_incident'),
                        c.record = 'review/' || d.review AND c.action IN ('review.report', 'review.record'))) AS cited
   FROM (
     SELECT key, party, digest, bytes, type, added, review, removed, removal, cause, removed_height FROM former_publications
