@@ -26,10 +26,10 @@ using Clock = std::chrono::steady_clock;
 constexpr std::chrono::seconds kPause{2};
 constexpr int kPauseFactor = 9;
 /// Returns a key that identifies an alert across polls. The key omits the columns `value` and `detail`, which keep
-/// changing. For the indicators A10 (gaps in certificate numbers) and A20 (round trips) it includes `detail`, because
-/// their alerts differ in nothing else.
+/// changing. For the indicators A10 (gaps in certificate numbers), A20 (round trips) and A47 (declared lots) it
+/// includes `detail`, because their alerts differ in nothing else.
 std::string alert_identity(const tables::QueryResult& result, std::size_t row, const std::string& indicator) {
-  const bool by_detail = indicator == "A10" || indicator == "A20";
+  const bool by_detail = indicator == "A10" || indicator == "A20" || indicator == "A47";
   std::string all;
   for (std::size_t column = 0; column < result.columns.size(); ++column) {
     const std::string& name = result.columns[column];

@@ -11,6 +11,9 @@ import {issue, kimberlite, rowsAt, send} from './support/office.mjs';
 const {nodes} = await startNetwork({validators: ['BW']});
 const page = `http://${nodes.BW}/figures`;
 const year = String(new Date().getUTCFullYear());
+globalThis.navigator ??= {
+  languages: ['en']
+};
 const {english, mostSevere} = await importConsole(['words/words_en', 'charts/anomalies']);
 let browser;
 

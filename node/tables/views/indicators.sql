@@ -105,7 +105,7 @@ FROM (VALUES
 ('A46', 'a large write-off was undone', 'carats', 1000, 10000, NULL, '', 'a write-off that was entered twice, or mistyped',
  NULL),
 ('A47', 'carats returned to stock, or lost a restricted origin, on one government''s word', 'carats', 0, 1000, NULL,
- '100 carats, or half of the record', 'a cancelled sale, a misplaced decimal point, or lawful polishing', NULL));
+ '100 carats, or half a record', 'a cancelled sale, a misplaced decimal point, or lawful polishing', NULL));
 
 -- The anomalies of all indicators. An anomaly is a reason to investigate, and is not proof of wrongdoing. The columns
 -- are:
