@@ -65,7 +65,8 @@ export function watermark(sheet: Sheet): string {
 }
 
 /// The concerns that only the authorities may know of. Even a title would warn a suspected trader.
-const unprintedConcerns = ['trader_message', 'note_attached', 'footprint_differs', 'footprint_matches'];
+const unprintedConcerns =
+    ['trader_message', 'note_attached', 'footprint_differs', 'footprint_matches', 'measure_proposed'];
 
 /// Renders the titles of the stops and checks that are open now, or returns null if there are none. The document leaves
 /// the office, so it omits `unprintedConcerns` and the numbers of the sources.
