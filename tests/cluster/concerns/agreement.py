@@ -291,6 +291,15 @@ def disagreements(network, cases, names=SURFACES):
                 yield f"{name} disagrees about {case['number']} ({case['code']}):\n{output}"
 
 
+def warned_facts(response: dict[str, Any]) -> set[str]:
+    """Returns the codes of the stops and checks. A closed area that bars a shipment is one fact with two codes."""
+    return {
+        "area_closed" if concern["values"].get("reason") == "ZONE_NOT_ALLOWED" else concern["code"]
+        for concern in response["concerns"]
+        if concern["level"] != "note"
+    }
+
+
 def differences_from_evidence(network: Network) -> Iterator[str]:
     """Yields a line for each stop or check that only one of the check and the evidence file names, unless the other
     states that it did not examine such facts."""
@@ -301,9 +310,7 @@ def differences_from_evidence(network: Network) -> Iterator[str]:
         network.run("prove", "--custody", case["number"], "--out", file)
         evidence = json.loads(network.run("--json", "verify", file).stdout)
         check = Surfaces(network).public_check(case)
-        in_file, in_check = (
-            {concern["code"] for concern in one["concerns"] if concern["level"] != "note"} for one in (evidence, check)
-        )
+        in_file, in_check = warned_facts(evidence), warned_facts(check)
         if case.get("not_examined") in evidence["not_examined"]:
             in_check.discard(case["code"])
         if in_file != in_check:
@@ -360,11 +367,14 @@ def check_visitor_learns_nothing_new(network):
 def check_trader_sees_concerns_of_sources(network: Network) -> None:
     """The importing trader may not read the sources, so the commands must ask the node about them."""
     for case in network.cases:
-        if (case["code"] != "origin_missing" and "source" not in case) or "hidden_from_traders" in case:
+        if case["code"] != "origin_missing" and "source" not in case:
             continue
         for command in (["check", "--revision", "1"], ["show"]):
             text = network.run(*command, case["number"], "--read-as", "IN/IN-TRADER-01").stdout
-            assert "BUT WITH CONCERNS" in text and "CHECK: " in text, text
+            if case["code"] in PUBLIC | {"origin_missing"}:
+                assert "BUT WITH CONCERNS" in text and "CHECK: " in text, text
+            else:
+                assert re.search("Not shown to this reader: .*the sources", text) and not REASSURING.search(text), text
 
 
 def check_no_spelling_clears_goods(network):
