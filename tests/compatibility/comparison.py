@@ -115,8 +115,12 @@ def broken_promises(recorded: dict[str, Any], actual: dict[str, Any], correction
         candidates = [one for one in corrections if one["request"] == request]
         removals = [one for one in candidates if one.get("removed")]
         used += [one for one in removals if _without(answer, {one["path"]}) != answer]
-        for path, description in differences(_without(answer, {one["path"] for one in removals}), actual[request]):
-            explaining = [one for one in candidates if one not in removals and fnmatch.fnmatchcase(path, one["path"])]
+        additions = [one for one in candidates if one.get("added")]
+        used += [one for one in additions if _without(actual[request], {one["path"]}) != actual[request]]
+        changes = [one for one in candidates if one not in removals + additions]
+        expected = _without(answer, {one["path"] for one in removals})
+        for path, description in differences(expected, _without(actual[request], {one["path"] for one in additions})):
+            explaining = [one for one in changes if fnmatch.fnmatchcase(path, one["path"])]
             used += explaining
             if not explaining:
                 problems.append(f"{request}\n    {path} {description}")

@@ -51,6 +51,14 @@ class Promises(unittest.TestCase):
         self.body["rows"][0] = {}
         self.assertIn("is missing", self.problems(removal))
 
+    def test_adding_a_row_still_compares_the_others(self) -> None:
+        addition = {"request": REQUEST, "path": "/body/rows/2", "added": True, "reason": "It was missing."}
+        self.assertIn("Delete its exception", self.problems(addition))
+        self.body["rows"].append({"new": 1})
+        self.assertEqual(self.problems(addition), "")
+        self.body["rows"][0] = {}
+        self.assertIn("is missing", self.problems(addition))
+
     def test_removed_key_fails_even_for_prose(self) -> None:
         del self.body["note"]
         self.assertIn("/body/note is missing", self.problems())
