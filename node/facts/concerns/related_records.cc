@@ -3,6 +3,7 @@
 #include <string_view>
 #include <utility>
 
+#include "kimberlite/v1/certificates.pb.h"
 #include "node/facts/verdicts/printed_certificate.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
@@ -24,22 +25,34 @@ class NotedReads final : public StateReader {
     std::string key(name);
     std::optional<std::string> value = state_.get(key);
     if (included_.contains(key) || noted_.contains(key)) return value;
+    if (!may_prove_(key, value)) throw RecordUnavailable{};
     const std::size_t bytes = value ? value->size() : 0;
-    if (noted_.size() == kRelatedRecordsMax || noted_bytes_ + bytes > kRelatedBytesMax || !may_prove_(key, value))
+    if (key.starts_with(ledger::key_of<v1::NotesRecord>()))
+      attached_.emplace_back(std::move(key), bytes);
+    else if (!add_if_it_fits(key, bytes))
       throw RecordUnavailable{};
-    noted_bytes_ += bytes;
-    noted_.insert(std::move(key));
     return value;
   }
 
-  [[nodiscard]] const std::set<std::string>& keys() const { return noted_; }
+  /// Attached notes get only the space that remains, so that they never displace a record that could show a stop.
+  [[nodiscard]] const std::set<std::string>& keys() const {
+    for (const auto& [key, bytes] : attached_) add_if_it_fits(key, bytes);
+    return noted_;
+  }
 
  private:
+  bool add_if_it_fits(const std::string& key, std::size_t bytes) const {
+    if (noted_.size() == kRelatedRecordsMax || noted_bytes_ + bytes > kRelatedBytesMax) return false;
+    if (noted_.insert(key).second) noted_bytes_ += bytes;
+    return true;
+  }
+
   const StateReader& state_;
   const std::set<std::string> included_;
   const MayProve may_prove_;
   mutable std::set<std::string> noted_;
   mutable std::size_t noted_bytes_ = 0;
+  mutable std::vector<std::pair<std::string, std::size_t>> attached_;  ///< the keys and sizes of notes
 };
 
 template <typename Record>

@@ -143,6 +143,22 @@ TEST_F(ProvenConcernsTest, RecordsThatTheRulesCannotWriteAreNotChecked) {
   EXPECT_FALSE(facts::assess_proof(unknown_state, false));
 }
 
+TEST_F(ProvenConcernsTest, NotesDisplaceNoOtherRecordOfALargeChain) {
+  deliver(test::production(world_, "BW-0000001", "EC"));
+  v1::CertificateRecord copy = world_.state().certificate("BW-0000001");
+  std::vector<std::string> keys;
+  // Each certificate needs its incident record, its export note and its attached notes.
+  for (std::uint64_t serial = 1; serial <= kRelatedRecordsMax / 3 + 100; ++serial) {
+    copy.set_number(test::certificate_number("BW", serial));
+    world_.state().put(copy);
+    keys.push_back("certificate/" + copy.number());
+  }
+  const auto related = facts::related_to_chain(world_.state(), world_.now(), keys);
+  EXPECT_EQ(related.size(), kRelatedRecordsMax);
+  EXPECT_TRUE(related.contains("incident/" + copy.number()));
+  EXPECT_TRUE(related.contains("notes/BW-0000001"));
+}
+
 TEST_F(ProvenConcernsTest, AReexportWithTheMostSourcesIsFullyChecked) {
   std::vector<test::Draw> sources;
   deliver(test::production(world_, "BW-0000001", "EC"));
