@@ -11,7 +11,7 @@ export const flowTexts = {
   flows_each_border: 'Stones count again each time that they are re-exported.',
   flows_allocated_part: 'Of which allocated, not tracked: {weight}',
   flows_possible_part: 'Up to {weight} more in undivided groups',
-  flows_unknown: 'Unknown origin on the same routes',
+  flows_unknown: 'Unknown origin on the selected routes',
   flows_unknown_share: '{percent} of the {weight} shipped from all origins',
   flows_presented_twice:
       'Goods may count twice. These figures include {weight} on certificates whose number was presented twice:',
