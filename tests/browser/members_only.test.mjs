@@ -193,6 +193,7 @@ async function check(fragment, colour) {
 }
 
 test('an officer reads attached notes in the history, and the printed certificate omits them', async () => {
+  await browser.signOut();
   office.issue(noted, 'EC', {hs: [{hs: '710231', carats: '1500.00', usd: '88000.00'}]});
   office.send('AE', {action: 'cert.note', number: noted, text: '<b>Seen in Dubai</b>', digest: 'ab'.repeat(32)});
   await browser.signIn(nodes.IN, office.keyFile('IN', 'body-IN-AUTHORITY'));
@@ -247,12 +248,9 @@ test('a visitor’s scan of banned goods is red, and gives no reason', async () 
   const text = await check(scanned, 'red');
   assert.match(text, /DO NOT RELEASE YET\s+Ask the importing authority\.[^]*UTC\.\s+The paper must show/);
   assert.doesNotMatch(text, /Regulation|\bban/i);
-  await browser.setWidth(1280);
-  await look(`http://${nodes.BW}/today`);
 });
 
 test('the browser caches no authenticated responses', async () => {
-  await browser.signOut();
   await browser.close();
   const kept = readdirSync(profile, {recursive: true, withFileTypes: true}).filter((one) => one.isFile());
   const found = kept.map((one) => readFileSync(join(one.path, one.name), 'latin1'))
