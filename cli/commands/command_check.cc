@@ -418,7 +418,9 @@ void add_check_command(CLI::App& app, Context& context) {
       ->type_name("NUMBER");
   command->footer(
       "If no node responds, the command checks the signature against the genesis document. On a network with "
-      "confidential values, the code reveals the certificate's dollars. The command sends that part to no node.");
+      "confidential values, the code reveals the certificate's dollars. The command sends that part to no node.\nExit "
+      "code 0 does not mean that the certificate is valid. With --json, a script must test that paper.headline is "
+      "\"valid\".");
   command->callback([&context, text, revision] {
     context.action = [&context, text, revision] { return check_code_or_number(context, *text, *revision); };
   });

@@ -1,4 +1,5 @@
 // Renders a chain of custody. The standalone verifier bundles this file, so neither it nor its imports may use a node.
+import {downloadNote} from '../concerns/download_note';
 import {Chain, Share} from '../proof/chain';
 import {stonesPath} from '../records/flow_links';
 import {Child, h, link, replace} from '../ui/dom';
@@ -22,7 +23,8 @@ function flowCard(indexed: IndexedChain, options: ChainOptions): HTMLElement {
   const hasReexports = indexed.chain.steps.some(({side}) => side === 'reexport');
   const element: HTMLElement = card(
       translate(hasReexports ? 'flow_title_onward' : 'flow_title'),
-      [flowDiagram(indexed, options), chainTable(indexed, options)], [button, csvButton(indexed, options)]);
+      [flowDiagram(indexed, options), chainTable(indexed, options)],
+      [button, csvButton(indexed, options), downloadNote()]);
   element.id = 'chain';
   return element;
 }

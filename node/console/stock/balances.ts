@@ -1,6 +1,7 @@
 // The stock by trader and origin: what was received, re-exported and written off, and what remains.
 import {ColumnName, Query, responseRowsMax, Row, tableToDownload} from '../api/ledger';
 import {concernChips} from '../concerns/chips';
+import {downloadNote} from '../concerns/download_note';
 import {decimalText} from '../issuing/controls';
 import {StockFilter} from '../issuing/stock';
 import {originsIn} from '../records/origins';
@@ -185,7 +186,7 @@ export async function balanceList(view: StockView, oldest: Listing, input: Stock
     void showLoaded(list, () => load(input.filter));
   };
   replace(list, await load(input.filter));
-  const csv = h('div', {class: 'end'}, downloadButton(() => download(view, input.filter)));
+  const csv = h('div', {class: 'end row'}, downloadNote(), downloadButton(() => download(view, input.filter)));
   return [
     h('div', {class: 'pad row noprint', input: changeFilter}, view.showsOwner ? owner : null, origins, csv), list,
     h('footer', {class: 'soft'}, translate('stock_no_sales'))

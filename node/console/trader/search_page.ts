@@ -4,6 +4,7 @@ import {Ledger} from '../api/ledger';
 import {isOwnTrader, remarks} from '../api/office';
 import {optional} from '../api/optional_data';
 import {localizedNames} from '../api/participant_names';
+import {downloadNote} from '../concerns/download_note';
 import {loadConcerns} from '../concerns/load';
 import {downloadButton} from '../tables/table_view';
 import {append, Child, h, link, replace} from '../ui/dom';
@@ -32,7 +33,8 @@ function searchBar(ledger: Ledger, text: string): HTMLElement {
   return h(
       'form', {id: 'shipment-search', class: 'noprint', role: 'search', 'data-restored': true, submit},
       field(label, input, {unit: h('button', {type: 'submit'}, translate('find'))}),
-      downloadButton(() => saveShipments(ledger, text), translate(text ? 'my_download_found' : 'my_download_all')));
+      h('div', {class: 'row'}, downloadNote(),
+        downloadButton(() => saveShipments(ledger, text), translate(text ? 'my_download_found' : 'my_download_all'))));
 }
 
 /// Draws the page around its search field. An update leaves that field in place, so that it does not interrupt typing

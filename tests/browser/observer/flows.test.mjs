@@ -168,6 +168,7 @@ test('a visitor to a public log is not offered a restricted file', async () => {
 test('the stock page includes mixed goods, or says that it does not', async () => {
   await browser.signIn(node, keyFile('IN', 'body-IN-AUTHORITY'));
   await open('/stock');
+  await browser.see('Downloads do not show concerns.');
   await browser.choose('origins', 'BW');
   assert.match((await lines('#balances'))[0], /omits goods that are mixed.* Total 1,000\.00/);
   await browser.choose('origins', '+BW');
@@ -178,7 +179,7 @@ test('the stock page includes mixed goods, or says that it does not', async () =
 });
 
 test('a download that omits the concerns on its page says so', async () => {
-  for (const path of ['/certificates', '/stones?origin=BW']) {
+  for (const path of ['/certificates', '/stones?origin=BW', '/custody/IN-0000001']) {
     await open(path);
     await browser.see('Downloads do not show concerns.');
   }
