@@ -306,6 +306,13 @@ std::string describe_unconfirmed_code(bool is_receipt, bool is_answered) {
                         "used since.");
 }
 
+/// The ledger cannot assess a code's seed, which no node receives.
+void mark_false_seed(facts::CertificateAssessment& assessment) {
+  if (assessment.verdict != v1::PAPER_VERDICT_VALID) return;
+  assessment.verdict = v1::PAPER_VERDICT_ALTERED;
+  assessment.text = "The QR code does not open the signed value.";
+}
+
 ExitCode check_printed_code(const Context& context, const std::vector<std::string>& parts) {
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
@@ -316,7 +323,7 @@ ExitCode check_printed_code(const Context& context, const std::vector<std::strin
         code.error(), code.error().reason == Reason::BAD_REQUEST ? ExitCode::kUsage : ExitCode::kVerificationFailed);
   const auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
-  const Result<LedgerReport> report =
+  Result<LedgerReport> report =
       ask_ledger(context, *config, {.number = code->number, .stated_centicarats = {}, .revision = code->revision},
                  code->envelope, receipt_token_in(parts));
   const bool is_answered = report && report->has_envelope.has_value();
@@ -338,6 +345,7 @@ ExitCode check_printed_code(const Context& context, const std::vector<std::strin
   json::object fields = signed_fields(*code, *genesis);
   const bool lacks_value = fields.contains("usd") && fields.at("usd").is_null();
   const bool has_false_seed = lacks_value && !code->seed.empty();
+  if (has_false_seed && report) mark_false_seed(report->assessment);
   const bool was_corrected = was_corrected_since(*code, report);
   const bool is_receipt = code->event().has_receipt_confirm();
   const bool is_proposal = on_ledger && report->assessment.of_revision == v1::PAPER_VERDICT_NOT_IN_EFFECT;
