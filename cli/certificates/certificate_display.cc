@@ -53,6 +53,20 @@ std::string cause_with_measurement(const json::object& line) {
   return text_at(line, "cause") + (found.empty() ? "" : " (" + absl::StrJoin(found, ", ") + ")");
 }
 
+json::array with_attached_notes(json::array history, const facts::Concerns& concerns) {
+  for (const facts::Concern& note : concerns.list) {
+    if (note.code() != "note_attached" || !note.source.empty()) continue;
+    const auto* const later = std::ranges::find_if(history, [&](const json::value& line) {
+      return parse_time(text_at(line.get_object(), "at")).value_or(TimeMs{}) > note.at;
+    });
+    history.insert(later, json::object{{"at", format_time(note.at)},
+                                       {"event", "cert.note"},
+                                       {"by", note.party},
+                                       {"cause", text_at(note.values, "message")}});
+  }
+  return history;
+}
+
 }  // namespace
 
 bool print_vouching(std::ostream& out, const google::protobuf::Message& record) {
@@ -81,7 +95,7 @@ json::object with_correction_fields(const google::protobuf::Message& record, jso
   return fields;
 }
 
-void print_history(std::ostream& out, const json::object& record) {
+void print_history(std::ostream& out, const json::object& record, const facts::Concerns& concerns) {
   const auto* history = record.if_contains("history");
   if (history == nullptr || !history->is_array()) return;
   const bool has_reported_step = std::ranges::any_of(
@@ -89,7 +103,7 @@ void print_history(std::ostream& out, const json::object& record) {
   std::vector<std::string> headers{"time", "event", "party", "signed by", "cause"};
   if (has_reported_step) headers.insert(headers.end() - 1, "vouched for by");
   Table table(std::move(headers));
-  for (const json::value& line : history->get_array()) {
+  for (const json::value& line : with_attached_notes(history->get_array(), concerns)) {
     const auto at = [&line](std::string_view key) { return text_at(line.get_object(), key); };
     std::vector<std::string> cells{at("at"), at("event"), at("by"), at("holder"),
                                    cause_with_measurement(line.get_object())};

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/concerns/concern.h"
 
 namespace kimberlite::cli {
 
@@ -21,8 +22,9 @@ void add_vouching_and_origins(const google::protobuf::Message& record, boost::js
 /// Returns the displayed fields of a record with its frozen carats, and without the index of its corrections.
 boost::json::object with_correction_fields(const google::protobuf::Message& record, boost::json::object fields);
 
-/// Prints the record's history as a table after an empty line, if it has one. `record` is in its JSON form.
-void print_history(std::ostream& out, const boost::json::object& record);
+/// Prints the record's history as a table after an empty line, if it has one. `record` is in its JSON form. The
+/// attached notes among its `concerns` get rows too.
+void print_history(std::ostream& out, const boost::json::object& record, const facts::Concerns& concerns);
 
 /// Prints one row for each of the records that share a printed number.
 void print_records_of_number(std::ostream& out, const std::vector<v1::CertificateRecord>& records);

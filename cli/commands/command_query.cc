@@ -37,11 +37,9 @@
 #include "cli/terminal/record_table.h"
 #include "cli/terminal/state_key.h"
 #include "cli/terminal/table.h"
-#include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/corrected_fields.h"
-#include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
 #include "node/tables/named_cells.h"
 #include "proto/base/assert.h"
@@ -93,15 +91,8 @@ std::vector<std::string> fetch_record_notes(const Context& context, const Client
     importer = ledger::Transaction(state).find<v1::ParticipantRecord>(certificate.importer()).value_or(importer);
     return facts::applied_corrections(state, certificate.last_correction());
   });
-  auto notes = certificate_notes(certificate, now, *parameters, importer,
-                                 corrections.value_or(std::vector<v1::CorrectionRecord>()));
-  const std::string attached_key = ledger::key_of<v1::NotesRecord>(certificate.number());
-  const auto attached =
-      call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(attached_key); });
-  if (attached && attached->has_value())
-    notes.push_back("notes are attached, which the verdict ignores; read them with `kimberlite show " + attached_key +
-                    "`");
-  return notes;
+  return certificate_notes(certificate, now, *parameters, importer,
+                           corrections.value_or(std::vector<v1::CorrectionRecord>()));
 }
 
 /// Returns the verdict on the printed certificate with this number, or nullopt if no node responds.
@@ -304,7 +295,7 @@ ExitCode show(const Context& context, const std::string& typed) {
     json::object fields = with_correction_fields(**message, values->fields(**message));
     if (!notes.empty() || fields.contains("revoked")) fields.stable_erase("awaits_approval");  // The key has ended.
     record_fields(fields).print(context.out);
-    print_history(context.out, fields);
+    print_history(context.out, fields, assessment ? assessment->concerns : facts::Concerns());
     if (*corrections) print_corrections(context.out, **corrections);
     print_unchecked_totals(context, *key);
     if (records.size() > 1) {

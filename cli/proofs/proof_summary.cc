@@ -136,7 +136,7 @@ void print_proof_summary(std::ostream& out, const VerifiedFile& file, const LogC
   values.reveal(**message);
   const json::object record = all.contains("confidential") ? values.fields(**message) : all.at("record").get_object();
   record_fields(record).print(out);
-  if (assessment) print_history(out, record);
+  if (assessment) print_history(out, record, assessment->concerns);
   if (const std::string limits = limits_of_total(proven); !limits.empty()) out << "NOTE: " << printable(limits) << '\n';
 }
 

@@ -146,7 +146,10 @@ class Surfaces:
         return self._network.as_trader(f"/v1/check?number={self._certificate(case)}")
 
     def show(self, case):
-        return self._text("show", ("lot/" if case["stage"] == "lot" else "") + case["number"], "--read-as", "EC")
+        text = self._text("show", ("lot/" if case["stage"] == "lot" else "") + case["number"], "--read-as", "EC")
+        for party, note in re.findall(r"^\w+: (\w+) attached a note to \S+: (.*)", text, re.M):
+            assert re.search(rf"cert\.note +{party} .*{re.escape(note)}", text), f"the history lacks a note: {text}"
+        return text
 
     def show_json(self, case):
         return self._json("show", ("lot/" if case["stage"] == "lot" else "") + case["number"], "--read-as", "EC")
