@@ -371,9 +371,11 @@ test('a visitor and a bank see the concerns that the node makes public', async (
   await browser.see('Stop\nDuplicate reported');
   for (const {number, visitor} of casesExcept(notCertificates)) {
     await open(`/#${number}`, '.verdict small');
-    assert.deepEqual((await shownIn('.hero')).concerns, await publicConcerns(number), number);
+    // The verdict itself states a restriction, so the page does not repeat it.
+    const listed = (await publicConcerns(number)).filter((one) => one !== `stop ${visitor}`);
+    assert.deepEqual((await shownIn('.hero')).concerns, listed, number);
     assert.equal(await count('.verdict.green'), 0, number);
-    if (visitor) assert.equal(await count('.verdict.red'), 1, number);
+    if (visitor) assert.match((await shownIn('.verdict.red')).text, /Ask the importing authority/, number);
   }
 });
 
