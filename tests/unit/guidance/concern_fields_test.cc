@@ -1,4 +1,4 @@
-// Every field of the records about certificates, lots, incidents and restrictions must declare here whether the
+// Every field of the records about certificates, their goods and restrictions must declare here whether the
 // assessment reads it, or why not. A new fact can then not be left out of the concerns by accident.
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/message.h>
@@ -16,9 +16,12 @@
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/measures.pb.h"
+#include "kimberlite/v1/motions.pb.h"
+#include "kimberlite/v1/origin.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/concerns/assessor.h"
 #include "proto/text/record_json.h"
+#include "tests/unit/guidance/concern_fixture.h"
 #include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/ledger.h"
 
@@ -42,8 +45,7 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
      "acknowledgement earlier_acknowledgements unchecked history zone late_cause measures second_papers dispute "
      "presented_twice printed_number contest last_correction proposals revision revision_envelope_id "
      "receipt_corrections removed_origins former_importers unattested_centicarats replaces written_off_centicarats "
-     "ban_exception excepted_bans ship_day receipt_day deliveries replaces_corrected"},
-    {"CertificateRecord", "allocated", "Every view of the sources states it. Allocation is ordinary in a trading hub."},
+     "ban_exception excepted_bans ship_day receipt_day deliveries replaces_corrected allocated"},
     {"CertificateRecord", "value_cents received_value_cents declared_value received_values earlier_values bookings",
      "Concerns reach readers who may not see prices. A warning before the receipt compares the values."},
     {"CertificateRecord", "issuing_body receiving_body recording_body exporter_trader importer_trader coapproved_by",
@@ -128,7 +130,19 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
     {"NoteDraw", "weight_centicarats", "A concern applies however few carats it covers."},
     {"RecordingsRecord", "proposals", "A pending recording has no certificate yet."},
     {"RecordingsRecord", "entries salt", "The rules derive each certificate's presented_twice from it."},
-    {"NotesRecord", "number notes salt", "Any observer may add a note, and nothing can be derived from prose."},
+    {"NotesRecord", "notes"},
+    {"NotesRecord", "number salt", "The record's key names the certificate."},
+    {"EvidenceNote", "by text at_ms"},
+    {"EvidenceNote", "digest", "A digest states nothing about the goods."},
+    {"ComparisonRecord", "number footprint verdict text expert second_expert compared_ms"},
+    {"ComparisonRecord", "classes distance_percent chance_percent salt", "The experts judge the figures."},
+    {"FootprintRecord", "territory"},
+    {"FootprintRecord", "id area sieve_set treatment method sampled_day classes published_by approved_by salt",
+     "The rules and the experts check a footprint when a parcel is compared with it."},
+    {"MotionRecord", "id subject state opened_by opened_ms closes_ms used_for in_words valid_until_ms"},
+    {"MotionRecord", "supporters objectors objections supports_needed meeting reserved_matter closed_ms",
+     "The rules derive the motion's state from these."},
+    {"MotionRecord", "text_digest follows created_id salt", "They state nothing about the goods."},
     {"TechnicalRecord", "technical number issued_by cause closed cancelled salt",
      "The certificate's state has the same facts."},
 };
@@ -139,7 +153,8 @@ const std::vector<const Descriptor*> kAssessedRecords = {
     v1::UnknownOriginBans::descriptor(), v1::LicenceRecord::descriptor(),      v1::ClosedAreasRecord::descriptor(),
     v1::RecordingsRecord::descriptor(),  v1::NotesRecord::descriptor(),        v1::TechnicalRecord::descriptor(),
     v1::CorrectionRecord::descriptor(),  v1::AddedOriginsRecord::descriptor(), v1::TradeNoteRecord::descriptor(),
-    v1::ExportNoteRecord::descriptor()};
+    v1::ExportNoteRecord::descriptor(),  v1::ComparisonRecord::descriptor(),   v1::FootprintRecord::descriptor(),
+    v1::MotionRecord::descriptor()};
 
 /// Maps names such as "Dispute.cause" to whether the assessment reads the field.
 using FieldUses = std::map<std::string, bool>;
@@ -257,6 +272,24 @@ TEST(ConcernFields, TheAssessmentReadsNoFieldOfACorrectionThatIsDeclaredAsUnread
   EXPECT_EQ(all.size(), 3U);
   EXPECT_EQ(concerns_without(world, [&](const std::string& name) { return uses.contains(name) && !uses.at(name); }),
             all);
+}
+
+using ConcernFieldsOfOtherRecords = ConcernTest;
+
+TEST_F(ConcernFieldsOfOtherRecords, NotesComparisonsLicencesAndMotionsAreReadAsDeclared) {
+  const FieldUses uses = declared_uses();
+  attach_note(test::office_key("BW"));
+  as_root("IN", compare_stones("BW", "not_consistent"));
+  revoke_licence("BW-MINE");
+  revoke_licence("BW-BUYER");
+  ledger::adopt_event(world_, measure_on("BW"));
+  const auto all = concerns_without(world_, [](const std::string&) { return false; });
+  EXPECT_EQ(all.size(), 5U);
+  EXPECT_EQ(concerns_without(world_, [&](const std::string& name) { return uses.contains(name) && !uses.at(name); }),
+            all);
+  for (const auto& use : uses)
+    if (use.second && (use.first.starts_with("EvidenceNote.") || use.first.starts_with("FootprintRecord.")))
+      EXPECT_NE(concerns_without(world_, [&](const std::string& name) { return name == use.first; }), all) << use.first;
 }
 
 }  // namespace

@@ -1,15 +1,14 @@
 // Tests the assessment's edge cases. tests/cluster/concerns/ tests every kind of concern on every surface.
 #include <gtest/gtest.h>
 
-#include <fstream>
 #include <set>
-#include <sstream>
 #include <string>
 #include <vector>
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "node/facts/verdicts/printed_certificate.h"
 #include "node/guidance/advice.h"
+#include "tests/unit/guidance/concern_fixture.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::guidance {
@@ -18,16 +17,6 @@ namespace {
 using test::accept;
 using test::kNumber;
 using test::office_key;
-using ConcernCodes = std::vector<std::string>;
-
-ConcernCodes concern_codes(const facts::Concerns& concerns) {
-  ConcernCodes codes;
-  for (const facts::Concern& concern : concerns.list)
-    codes.push_back(std::string(facts::level_name(concern.level)) + " " + std::string(concern.code()) +
-                    (concern.source.empty() ? "" : " from " + concern.source) +
-                    (concern.is_withheld ? " withheld" : ""));
-  return codes;
-}
 
 void report_duplicate_of(test::World& world, const std::string& number, const std::string& found = "Mumbai") {
   accept(world, office_key("IN"),
@@ -45,12 +34,6 @@ facts::CertificateAssessment assessment_for(const test::World& world, const std:
       world.state(), world.now(), {.number = number, .stated_centicarats = {}, .audience = std::move(audience)});
 }
 
-std::string source_file(const std::string& path) {
-  std::ostringstream text;
-  text << std::ifstream(KIMBERLITE_SOURCE_DIR "/" + path).rdbuf();
-  return text.str();
-}
-
 TEST(Concerns, EveryKindIsInTheManualAndInTheAgreementTest) {
   const std::string manual = source_file("deploy/manual/concepts/concerns.md");
   const std::string histories = source_file("tests/data/concerns.json");
@@ -58,7 +41,9 @@ TEST(Concerns, EveryKindIsInTheManualAndInTheAgreementTest) {
     const std::string code(kind.code);
     EXPECT_TRUE(manual.contains("| `" + code + "` |")) << code;
     // No history causes this kind, which stands in for a record that the reader lacks.
-    if (code != "duplicate_unverified") EXPECT_TRUE(histories.contains("{\"code\": \"" + code + "\"")) << code;
+    if (code == "duplicate_unverified") continue;
+    const std::string value = ": \"" + code + "\"";
+    EXPECT_TRUE(histories.contains("{\"code\"" + value) || histories.contains("\"visitor\"" + value)) << code;
   }
 }
 
