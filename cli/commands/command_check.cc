@@ -243,8 +243,11 @@ ExitCode check_revision(const Context& context, const std::string& typed_number,
   const auto revision = facts::parse_revision(typed_revision);
   if (!revision) return context.report(revision.error(), ExitCode::kUsage);
   if (!config) return context.report(config.error());
-  const auto report =
+  auto report =
       ask_ledger(context, *config, {.number = number, .stated_centicarats = {}, .revision = *revision}, nullptr, "");
+  if (!report && report.error().reason == Reason::NOT_A_PARTICIPANT)
+    report.error().message.add_remedy("Anybody can run the public check: `kimberlite query check number=" + number +
+                                      " revision=" + std::to_string(*revision) + "`.");
   if (!report) return context.report(report.error());
   if (context.options.json) {
     json::object response{{"number", number}};

@@ -40,6 +40,7 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::string_view kProvenIncident = "incident/";
+constexpr std::string_view kProvenNotes = "notes/";
 
 struct ProveOptions {
   std::string key;
@@ -163,6 +164,14 @@ Result<std::string> key_to_prove(const Context& context, const ClientConfig& con
   return found ? *found : key;
 }
 
+void warn_of_attached_notes(const Context& context, const VerifiedFile& file) {
+  const auto is_note = [](const auto& record) { return record.second && record.first.starts_with(kProvenNotes); };
+  if (file.genesis.genesis->log_readers() != v1::LOG_READERS_PUBLIC &&
+      std::ranges::any_of(file.proven.related, is_note))
+    context.err << "The file contains attached notes that traders and banks may not read. To leave them out, use "
+                   "--no-related.\n";
+}
+
 ExitCode prove(const Context& context, const ProveOptions& options) {
   auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
@@ -183,8 +192,10 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   }
   const std::string bytes = proof_without_outside_signatures(serialize_canonical(*proof), *genesis);
   const std::string file = options.out.empty() ? default_file(*key) : options.out;
-  const ExitCode checked = report_verified_file(context, verify_proof_file(bytes, *genesis), {file}, {}, *config);
+  const auto verified = verify_proof_file(bytes, *genesis);
+  const ExitCode checked = report_verified_file(context, verified, {file}, {}, *config);
   if (checked != ExitCode::kOk) return checked;
+  warn_of_attached_notes(context, *verified);
   if (!context.options.json && !proof->value().empty()) print_unchecked_totals(context, *key);
   const auto is_confidential = [](const v1::ProvenRecord& record) {
     return !record.value().empty() &&
@@ -213,7 +224,9 @@ ExitCode prove_custody(const Context& context, const ProveOptions& options) {
                                 "Do not trust this node. Choose another one with --node."});
   const std::string file = options.out.empty() ? id + std::string(custody::kEvidenceExtension) : options.out;
   const ExitCode checked = report_verified_file(context, evidence, {file}, trusted_network(context, {}));
-  return checked == ExitCode::kOk ? write_proof(context, file, *bytes) : checked;
+  if (checked != ExitCode::kOk) return checked;
+  warn_of_attached_notes(context, *evidence);
+  return write_proof(context, file, *bytes);
 }
 
 /// Never succeeds, because scripts take the exit code 0 and "verified" to mean that a file proves a record.

@@ -15,9 +15,9 @@ inline constexpr std::string_view kConcernsOmitted =
 
 /// Returns true if the command line or the web console shows concerns beside the goods that this table lists.
 inline bool omits_concerns(std::string_view table) {
-  constexpr auto kTables =
-      std::to_array<std::string_view>({"certificates", "holdings", "lots", "parcels", "stock", "stock_balances",
-                                       "today", "work_queue", kCustodyLinks, kMiningTrace, kSearch, kShares, kTrace});
+  constexpr auto kTables = std::to_array<std::string_view>({"certificates", "exports", "holdings", "imports", "lots",
+                                                            "parcels", "stock", "stock_balances", "today", "work_queue",
+                                                            kCustodyLinks, kMiningTrace, kSearch, kShares, kTrace});
   return std::ranges::find(kTables, table) != kTables.end();
 }
 

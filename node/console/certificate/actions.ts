@@ -16,8 +16,11 @@ import {Contents} from './contents';
 
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
 /// A re-export's proof has no related records, because they would give its suppliers and their prices to the receiver.
-async function saveProof(ledger: Ledger, {number, basis}: Row<'certificates'>): Promise<void> {
-  const proof = await fetchProof(ledger, `certificate/${number}`, basis !== 'reexport');
+/// The same holds for a certificate with attached notes that only the authorities may read.
+async function saveProof(ledger: Ledger, {certificate: {number, basis}, assessment}: Contents): Promise<void> {
+  const hasPrivateNotes = ledger.status.log_readers !== 'public' &&
+      (assessment.failed || assessment.concerns.some(({code}) => code === 'note_attached'));
+  const proof = await fetchProof(ledger, `certificate/${number}`, basis !== 'reexport' && !hasPrivateNotes);
   const name = `${number}.kimberlite-proof`;
   await reportDownload(name);
   saveFile(name, [proof], 'application/octet-stream');
@@ -88,7 +91,7 @@ export async function certificateActions(
   const offered = await withReplacementNumber(ledger, contents);
   // Beside a stop, the page's primary button holds the goods, and the usual next step moves into the menu.
   const actions = holdOffer(contents) ? {...offered, next: []} : offered;
-  const download = () => void saveProof(ledger, certificate);
+  const download = () => void saveProof(ledger, contents);
   const canRecordAgain = actions.actions.some(({event}) => event === 'cert.void_record');
   const printing = printButton(ledger, certificate);
   return actionButtons(ledger, withCorrectionLabel(withBanException(actions, contents), certificate), done, {

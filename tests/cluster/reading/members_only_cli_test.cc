@@ -51,6 +51,10 @@ TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
   EXPECT_EQ(as("IN/IN-TRADER-01", {"show", "BW-0000001"}).exit_code, 0);
   const auto proven = as("IN/IN-TRADER-01", {"prove", "BW-0000001", "--out", (network.folder() / "proof").string()});
   EXPECT_EQ(proven.exit_code, 0) << "a trader can prove its own certificate: " << proven.output;
+  EXPECT_TRUE(as("IN/IN-TRADER-02", {"check", "BW-0000001", "--revision", "1"}).output.contains("query check number="));
+  EXPECT_EQ(as("BW", {"cert", "note", "BW-0000001", "--as", "BW", "--text", "Suspect", "--yes"}).exit_code, 0);
+  const auto noted = as("EC", {"prove", "BW-0000001", "--out", (network.folder() / "noted").string()});
+  EXPECT_TRUE(noted.output.contains("notes that traders and banks may not read")) << noted.output;
   const auto foreign = as("IN/IN-TRADER-02", {"show", "BW-0000001"});
   EXPECT_NE(foreign.exit_code, 0);
   EXPECT_NE(foreign.output.find("a trader named on the certificate"), std::string::npos) << foreign.output;
