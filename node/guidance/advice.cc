@@ -141,10 +141,15 @@ facts::Concerns concerns_before(const AdviceContext& context, const v1::Event& e
   if (event.has_certificate_issue()) return assessor.of_draft(draft_of(context, event.certificate_issue()));
   if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off))
     return concerns_of_write_off(state, assessor, write_off);
-  // The rules put a recorded certificate on hold if a restriction covers it, and the warnings announce that.
   if (v1::CertificateRecordPrinted record; event.other().UnpackTo(&record)) {
     v1::CertificateRecord draft;
     draft.set_number(record.number());
+    draft.set_printed_number(record.number());
+    draft.set_state(v1::CERTIFICATE_STATE_ARRIVED);
+    draft.set_exporter(record.exporter());
+    draft.set_importer(context.signer.party);
+    *draft.mutable_hs_lines() = record.hs_lines();
+    ledger::set_origins(draft, ledger::listed_origins(record));
     return assessor.of_draft(draft);
   }
   const auto content = open_event(event);

@@ -49,7 +49,8 @@ const exportFields = [
   'secondPapers', 'exceptedBans'
 ] as const;
 const receiptFields = [
-  'receivedParcels', 'acknowledgement', 'unchecked', 'receiptDay', 'earlierAcknowledgements', 'dispute', 'deliveries'
+  'receivedParcels', 'acknowledgement', 'unchecked', 'receiptDay', 'receivedMs', 'earlierAcknowledgements', 'dispute',
+  'deliveries'
 ] as const;
 const correctionFields = [
   'proposals', 'revisionEnvelopeId', 'receiptCorrections', 'removedOrigins', 'formerImporters', 'unattestedCenticarats'

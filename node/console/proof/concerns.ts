@@ -177,14 +177,16 @@ class Search {
     const lot = !imported && this.records.find('lot', source);
     if (imported) search.goods(imported, {followsSources: false});
     if (imported && imported['sources'].length > 0) this.unexamined.add('earlier_shipments');
-    // Notes are not checks once an office has confirmed the goods, so nobody would inherit them.
-    if (imported && imported['unchecked']) search.attachedNotes(imported);
+    if (imported) search.attachedNotes(imported);
     if (lot) search.lot(lot);
     search.unexamined.forEach((facts) => this.unexamined.add(facts));
     if (search.unchecked.size > 0) this.unchecked.add('sources');
+    // No office has decided on the goods since such a note was attached.
+    const isLaterNote = ({code, at = ''}: ProvenConcern) =>
+        imported && code === 'note_attached' && Date.parse(at) > imported['receivedMs'];
     for (const one of search.found)
-      if (one.level !== 'note' && !concernsOfNewDraws.includes(one.code))
-        this.found.push({...one, level: 'check', source});
+      if ((one.level !== 'note' || isLaterNote(one)) && !concernsOfNewDraws.includes(one.code))
+        this.found.push({...one, level: one.level === 'note' ? 'note' : 'check', source});
   }
 
   /// Runs `read`. Returns false, and adds `facts` to `omitted`, if a record that it needs is unavailable.

@@ -116,7 +116,11 @@ class Assessor::Search {
   Concerns of_draft(const v1::CertificateRecord& draft) {
     Concerns result = of_number(draft.number());
     Findings findings;
-    attempt(Facts::kRestrictions, result, [&] { find_ban(rules(), draft, findings); });
+    attempt(Facts::kRestrictions, result, [&] {
+      // The rules put a paper on hold if a ban covers it, and the warnings announce that.
+      if (draft.printed_number().empty()) return find_ban(rules(), draft, findings);
+      find_unapplied_restrictions(rules(), draft, findings);
+    });
     search_motions(draft, findings, result);
     admit(findings, true, result);
     add_sources(draft, true, result);
@@ -350,7 +354,9 @@ class Assessor::Search {
       const bool follows_all = std::ranges::any_of(
           possibly_added_origins(certificate, result),
           [&](const auto& origin) { return find_hidden_origin(rules(), certificate, origin).has_value(); });
-      if (follows_all || (ledger::origins_of(certificate).has_unknown && !result.hidden.contains(Facts::kSources)))
+      // A trader learns of a restriction on goods that await release, as every visitor does.
+      const bool may_learn = !result.hidden.contains(Facts::kSources) || awaits_release(certificate);
+      if (follows_all || (ledger::origins_of(certificate).has_unknown && may_learn))
         add_hidden_origins(certificate, follows_all, result);
     });
   }
@@ -374,8 +380,7 @@ class Assessor::Search {
     Findings findings = own_findings(import, result);
     // The search for hidden origins tests that origin against the bans of the re-export's own importer.
     std::erase_if(findings, [](const Finding& one) { return one.concern.code() == "origin_unstated"; });
-    // Notes are not checks once an office has confirmed the goods, so nobody would inherit them.
-    if (import.unchecked()) find_notes(import, findings, result);
+    find_notes(import, findings, result);
     search_comparisons(import, findings, result);
     const bool is_readable = may_read(key_of(import));
     admit(findings, is_readable, result);
@@ -396,10 +401,14 @@ class Assessor::Search {
     if (!source.missing.empty()) result.missing.insert(Facts::kSources);
     if (!source.hidden.empty()) result.hidden.insert(Facts::kSources);
     for (Concern& concern : source.list) {
-      if (concern.level == ConcernLevel::kNote || (concerns_only_new_draws(concern) && !is_draft)) continue;
+      // No office has decided on the goods since such a note was attached.
+      const bool is_later_note =
+          import && concern.code() == "note_attached" && concern.at.value > import->received_ms();
+      if ((concern.level == ConcernLevel::kNote && !is_later_note) || (concerns_only_new_draws(concern) && !is_draft))
+        continue;
       // One false report must not halt every later shipment.
       const bool is_refused = is_draft && (prevents_draws(concern) || (import && !ledger::is_confirmed(*import)));
-      if (!is_refused) concern.level = ConcernLevel::kCheck;
+      if (!is_refused) concern.level = std::min(concern.level, ConcernLevel::kCheck);
       concern.source = id;
       result.list.push_back(std::move(concern));
     }
@@ -446,6 +455,11 @@ class Assessor::Search {
       if (!source.presumed_origin.empty() && presumed.insert(source.presumed_origin).second)
         add(find_unstated_origin(rules(), certificate, id, source.presumed_origin));
     }
+    if (!proposals_ || !awaits_release(certificate)) return;
+    tested.merge(presumed);
+    Findings findings;
+    find_proposed_embargoes(*proposals_, certificate, tested, findings);
+    admit(findings, true, result);
   }
 
   const CachedState cached_;

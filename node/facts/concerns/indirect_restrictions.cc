@@ -14,6 +14,7 @@
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
+#include "proto/base/formats.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::facts {
@@ -28,10 +29,17 @@ bool can_still_take_effect(const v1::MotionRecord& motion, TimeMs now) {
          !motion.in_words() && motion.used_for().empty() && now < ledger::motion_valid_until(motion);
 }
 
+bool names_target_of(const ProposedMeasure& proposal, const v1::CertificateRecord& certificate) {
+  const std::string& target = proposal.target;
+  return target == certificate.exporter() ||
+         (target == certificate.importer() && is_in_phase(certificate, {kUnshipped})) ||
+         (proposal.is_embargo && ledger::origins_of(certificate).known.contains(target));
+}
+
 }  // namespace
 
 std::string presumed_origin(const v1::CertificateRecord& certificate) {
-  if (certificate.printed_number().empty()) return "";
+  if (certificate.printed_number().empty() || !is_participant_code(certificate.exporter())) return "";
   const ledger::OriginSet origins = ledger::origins_of(certificate);
   return origins.has_unknown && !origins.known.contains(certificate.exporter()) ? certificate.exporter() : "";
 }
@@ -87,11 +95,20 @@ std::optional<std::vector<ProposedMeasure>> proposed_measures(const ledger::Cont
 
 void find_proposed_measures(const std::vector<ProposedMeasure>& proposals, const v1::CertificateRecord& certificate,
                             Findings& findings) {
-  for (const auto& [target, is_embargo, concern] : proposals)
-    if (target == certificate.exporter() ||
-        (target == certificate.importer() && is_in_phase(certificate, {kUnshipped})) ||
-        (is_embargo && ledger::origins_of(certificate).known.contains(target)))
-      findings.push_back({concern});
+  for (const ProposedMeasure& proposal : proposals) {
+    if (!names_target_of(proposal, certificate)) continue;
+    findings.push_back({proposal.concern});
+    // Unlike an embargo, the suspension will not restrict these goods once they are received.
+    if (!proposal.is_embargo && !is_in_phase(certificate, {kUnshipped}))
+      findings.back().concern.level = ConcernLevel::kNote;
+  }
+}
+
+void find_proposed_embargoes(const std::vector<ProposedMeasure>& proposals, const v1::CertificateRecord& certificate,
+                             const std::set<std::string>& origins, Findings& findings) {
+  for (const ProposedMeasure& proposal : proposals)
+    if (proposal.is_embargo && origins.contains(proposal.target) && !names_target_of(proposal, certificate))
+      findings.push_back({proposal.concern});
 }
 
 }  // namespace kimberlite::facts

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -41,5 +42,9 @@ std::optional<std::vector<ProposedMeasure>> proposed_measures(const ledger::Cont
 /// Appends the proposals that would cover the certificate's exporter, an origin or, before shipment, its importer.
 void find_proposed_measures(const std::vector<ProposedMeasure>& proposals, const v1::CertificateRecord& certificate,
                             Findings& findings);
+
+/// Appends the further proposals that would cover one of `origins`, which the earlier records of the goods suggest.
+void find_proposed_embargoes(const std::vector<ProposedMeasure>& proposals, const v1::CertificateRecord& certificate,
+                             const std::set<std::string>& origins, Findings& findings);
 
 }  // namespace kimberlite::facts

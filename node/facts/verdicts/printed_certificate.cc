@@ -113,6 +113,9 @@ constexpr auto kConcernVerdicts = std::to_array<std::pair<std::string_view, v1::
 CertificateAssessment assessment_of_concern(v1::PaperVerdict verdict, const v1::CertificateRecord& certificate) {
   CertificateAssessment result = make_assessment(verdict);
   if (verdict == v1::PAPER_VERDICT_EXPIRED) result.at = TimeMs{certificate.expiry_day() * kDayMs};
+  // The ledger cannot tell whether a certificate from paper is genuine.
+  if (verdict == v1::PAPER_VERDICT_RESTRICTED && !certificate.printed_number().empty())
+    result.text = verdict_texts(v1::PAPER_VERDICT_NOT_CLEARED).text();
   if (verdict == v1::PAPER_VERDICT_BANNED) result.party = certificate.importer();
   if (verdict == v1::PAPER_VERDICT_CONTESTED) {
     result.party = certificate.exporter();

@@ -35,8 +35,8 @@ YearWarnings planted_warnings(const std::vector<test::ScenarioLine>& lines) {
   const std::map<std::string, std::string> troubles{{"receipt.hold", "held"},   {"receipt.refuse", "refused"},
                                                     {"cert.lost", "lost"},      {"cert.seize", "seized"},
                                                     {"cert.expire", "expired"}, {"cert.correct", "correction_pending"}};
-  // Togo's suspension is adopted while the first is under way, and begins before the second has left.
-  YearWarnings planted{{"TG-0005405", {"measure_proposed"}}, {"TG-0005406", {"measure_proposed", "trade_barred"}}};
+  // Togo's suspension begins before this certificate has left.
+  YearWarnings planted{{"TG-0005406", {"measure_proposed", "trade_barred"}}};
   // India's traders report these short deliveries before an office has seen them.
   for (const char* number : {"AE-0003416", "EC-0003009"}) planted[number] = {"held", "importer_declared"};
   for (const char* number : {"AE-0003485", "CA-0005875", "EC-0002926", "GH-0003927", "TZ-0004405"})
@@ -92,7 +92,7 @@ TEST(ConcernNoise, NoHonestCertificateOfTheSampleYearGetsAStopOrACheck) {
     EXPECT_EQ(found[number], planted[number]) << number;
     if (planted[number].empty()) ++honest;
   }
-  EXPECT_EQ(honest, 1983);
+  EXPECT_EQ(honest, 1984);
 }
 
 }  // namespace

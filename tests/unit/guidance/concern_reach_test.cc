@@ -3,6 +3,7 @@
 
 #include <boost/json.hpp>
 #include <cstddef>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -12,6 +13,7 @@
 #include "node/facts/concerns/mine_search.h"
 #include "node/facts/state_view.h"
 #include "node/facts/verdicts/printed_certificate.h"
+#include "node/guidance/advice.h"
 #include "tests/unit/guidance/concern_fixture.h"
 #include "tests/unit/rules_5/correction_events.h"
 
@@ -102,8 +104,11 @@ TEST_F(ConcernReach, ANoteOfEitherGovernmentIsACheckUntilTheReceipt) {
   ship_goods();
   attach_note(test::root("EC"));
   EXPECT_EQ(codes(), ConcernCodes(2, "check note_attached"));
-  EXPECT_EQ(codes(pass_on(kNumber)), ConcernCodes{});
+  const std::string reexport = pass_on(kNumber);
+  EXPECT_EQ(codes(reexport), ConcernCodes{});
+  world_.advance_days(1);
   attach_note(office_key("BW"));
+  EXPECT_EQ(codes(reexport), ConcernCodes{"note note_attached from BW-0000001"});
   EXPECT_EQ(codes(), ConcernCodes(3, "note note_attached"));
 }
 
@@ -286,7 +291,6 @@ TEST_F(ConcernReach, AFileNamesWhatOnlyALiveLedgerShows) {
 }
 
 TEST_F(ConcernReach, AProposedMeasureIsACheckOnlyBetweenItsAdoptionAndItsUse) {
-  ship_goods();
   as_root("IN", ledger::motion_for(world_, measure_on("BW")));
   ledger::support_by_four(world_, "MO-1");
   EXPECT_EQ(codes(), ConcernCodes{"note measure_proposed"});
@@ -294,6 +298,8 @@ TEST_F(ConcernReach, AProposedMeasureIsACheckOnlyBetweenItsAdoptionAndItsUse) {
   world_.advance_days(10);
   as_root("IN", ledger::close_as("MO-1", "adopted"));
   EXPECT_EQ(codes(), ConcernCodes{"check measure_proposed"});
+  ship_goods();
+  EXPECT_EQ(codes(), ConcernCodes{"note measure_proposed"});
   const test::World adopted = world_;
   as_root("EC", ledger::proposed_in(world_, "MO-1"));
   EXPECT_EQ(codes(), ConcernCodes{"check measure"});
@@ -314,10 +320,28 @@ TEST_F(ConcernReach, AnEmbargoReachesTheReexportsOfAPaperWithoutAnOrigin) {
   const std::string first = pass_on("AO-0000001-EC", {{"unknown_origin", true}});
   const std::string second = pass_on(first, {{"unknown_origin", true}});
   EXPECT_EQ(codes(second), ConcernCodes{});
-  world_.impose("M-AO", "AO", v1::MEASURE_KIND_EMBARGO_ORIGIN);
+  boost::json::object embargo = measure_on("AO");
+  embargo["kind"] = "embargo_origin";
+  ledger::adopt_event(world_, embargo);
+  EXPECT_EQ(codes(second), ConcernCodes{"check measure_proposed"});
+  as_root("EC", ledger::proposed_in(world_, "MO-1"));
   for (const std::string& id : {std::string("AO-0000001-EC"), first, second})
     EXPECT_EQ(codes(id), ConcernCodes{"check origin_unstated"}) << id;
   EXPECT_EQ(check_as(visitor_, second).verdict, v1::PAPER_VERDICT_RESTRICTED);
+  EXPECT_EQ(check_as(trader_of("ZA"), second).headline(), v1::PAPER_VERDICT_CONCERNS);
+}
+
+TEST_F(ConcernReach, ABanReachesAPaperWithoutAnOriginBeforeAndAfterItIsRecorded) {
+  as_root("EC", R"({"action":"ban.impose","origin":"AO","instrument":"Act 1","start_date":"2007-01-01"})");
+  const v1::Event paper = test::with(ledger::record_printed(world_, "AO-0000001", "EC"), {{"origins", nullptr}});
+  const Advice advice = advise(
+      {.state = world_.state(), .signer = {"EC", world_.now()}, .usual = [](const auto&...) { return std::nullopt; }},
+      paper);
+  EXPECT_EQ(concern_codes(advice.concerns), ConcernCodes{"check origin_unstated"});
+  as_office("EC", paper);
+  const facts::CertificateAssessment seen = check_as(visitor_, "AO-0000001");
+  EXPECT_EQ(seen.verdict, v1::PAPER_VERDICT_RESTRICTED);
+  EXPECT_FALSE(seen.text.contains("genuine"));
 }
 
 TEST_F(ConcernReach, AnUnrelatedCorrectionDoesNotPutStockUnderALaterBan) {
