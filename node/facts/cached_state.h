@@ -1,4 +1,4 @@
-// Remembers the records that one assessment reads. The sources of a re-export share their measures, bans and areas, and
+// Remembers the records that one request reads. The sources of a re-export share their measures, bans and areas, and
 // reading the store takes most of a check's time. Not thread-safe.
 #pragma once
 

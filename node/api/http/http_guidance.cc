@@ -12,6 +12,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/http_concerns.h"
+#include "node/facts/cached_state.h"
 #include "node/facts/rules_view.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/facts/verdicts/import_receipt.h"
@@ -198,9 +199,10 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
                                       const tables::Query& query) {
   TRY_ASSIGN(const auto check, parse_check_request(query));
   const auto snapshot = backend.snapshot();
+  const facts::CachedState state(*snapshot);
   const TimeMs block_time = snapshot->tip().block_time_ms;
   const bool up_to_date = backend.readiness().ready;
-  const auto found = facts::find_checked_certificate(*snapshot, check.number, check.stated_centicarats);
+  const auto found = facts::find_checked_certificate(state, check.number, check.stated_centicarats);
   const v1::CertificateRecord& certificate = found ? *found : v1::CertificateRecord::default_instance();
   Result<std::vector<std::int64_t>> earlier;
   if (!check.receipt_token.empty() ||
@@ -208,19 +210,19 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
     earlier = facts::weight_history(certificate, [&](const Digest& id) { return logged_envelope(*snapshot, id); });
   TRY(earlier);
   const facts::CertificateAssessment assessment =
-      facts::assess_printed_certificate(*snapshot, block_time,
+      facts::assess_printed_certificate(state, block_time,
                                         {.number = check.number,
                                          .stated_centicarats = check.stated_centicarats,
                                          .is_state_current = up_to_date,
                                          .earlier_centicarats = *earlier,
-                                         .audience = audience_of(backend, *snapshot, reader),
+                                         .audience = audience_of(backend, state, reader),
                                          .revision = check.revision,
                                          .envelope_id = check.envelope_id});
   const v1::VerdictOption& words = facts::verdict_texts(assessment.headline());
 
-  const facts::Revisions revisions(*snapshot, certificate);
+  const facts::Revisions revisions(state, certificate);
   const v1::HistoryLine* amendment = revisions.latest_amendment();
-  const TimeMs now = ledger::ledger_time(*snapshot, block_time);
+  const TimeMs now = ledger::ledger_time(state, block_time);
   Row row;
   row.add("number", check.number);
   row.add("genuine", genuineness(found, assessment.verdict));
@@ -244,8 +246,7 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
   row.add("text_words", assessment.text);
   row.add("order_words", words.order());
   row.add("id", certificate.number());
-  row.add("ids",
-          found ? absl::StrJoin(facts::resolve_number(*snapshot, printed_number_of(check.number), ""), ", ") : "");
+  row.add("ids", found ? absl::StrJoin(facts::resolve_number(state, printed_number_of(check.number), ""), ", ") : "");
   add_vouchers(row, found);
   row.add("recorded_by", assessment.recorded_by);
   add_receipt(row, revisions, check.receipt_token, *earlier);
@@ -254,13 +255,13 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
   row.add("headline", name_of(assessment.headline()));
   row.add("concerns", absl::StrJoin(facts::concern_lines(assessment.concerns), " | "));
   const bool has_revision =
-      assessment.revision != 0 && facts::RulesView(*snapshot, now).context().has(RulesFeature::kCorrections);
+      assessment.revision != 0 && facts::RulesView(state, now).context().has(RulesFeature::kCorrections);
   row.add("revision", has_revision ? std::to_string(assessment.revision) : "");
   row.add("copy", assessment.of_revision ? name_of(*assessment.of_revision) : "");
   if (std::string later = facts::supplement_date(certificate); !later.empty())
     row.add("supplement_date", std::move(later));
   row.add("not_examined", absl::StrJoin(facts::unexamined_names(assessment.concerns), " "));
-  return CheckResult{std::move(row).take(), assessment.concerns, changes_for(reader, *snapshot, revisions, check)};
+  return CheckResult{std::move(row).take(), assessment.concerns, changes_for(reader, state, revisions, check)};
 }
 
 }  // namespace kimberlite::api

@@ -104,11 +104,17 @@ bool MineSearch::find_in_earlier_mines(const ledger::Context& context, const v1:
           seen.insert(source.number()).second)
         queue.push_back(source.number());
   };
+  // Parsing every shipment into one message reuses its memory.
+  v1::CertificateRecord current;
+  const auto load = [&](const StateReader& state, const std::string& id) {
+    const auto value = state.get(ledger::key_of<v1::CertificateRecord>(id));
+    return value && current.ParseFromString(*value);
+  };
   // The certificate has inherited the concerns of its direct sources.
   for (const v1::Source& source : certificate.sources())
     if (is_certificate_id(source.number())) seen.insert(source.number());
   for (const std::string& id : std::set(seen))
-    if (const auto source = context.transaction.find<v1::CertificateRecord>(id)) enqueue_sources(*source);
+    if (load(state_, id)) enqueue_sources(current);
 
   const std::size_t limit = std::min(earlier_records_ + kEarlierRecordsMax, kEarlierRecordsPerRequestMax);
   const auto read_within_limit = [&](std::string_view key) {
@@ -119,10 +125,9 @@ bool MineSearch::find_in_earlier_mines(const ledger::Context& context, const v1:
   const StateView limited(read_within_limit, state_.lister());
   try {
     for (; !queue.empty(); queue.pop_front()) {
-      const auto shipment = ledger::Transaction(limited).find<v1::CertificateRecord>(queue.front());
-      if (!shipment) continue;
-      if (shipment->sources().empty()) find_in_first_shipment(context, limited, *shipment, findings);
-      enqueue_sources(*shipment);
+      if (!load(limited, queue.front())) continue;
+      if (current.sources().empty()) find_in_first_shipment(context, limited, current, findings);
+      enqueue_sources(current);
     }
   } catch (const SearchLimitReached&) {
     findings.push_back({make_concern("search_limit", ConcernLevel::kNote, "", 0)});

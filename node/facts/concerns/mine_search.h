@@ -14,7 +14,7 @@ namespace kimberlite::facts {
 
 /// The most records that are read behind the direct sources of one certificate. A hub's goods can descend from
 /// thousands of shipments, and anybody may ask for a check.
-inline constexpr std::size_t kEarlierRecordsMax = 80;
+inline constexpr std::size_t kEarlierRecordsMax = 72;
 /// The same limit for all certificates of one request together.
 inline constexpr std::size_t kEarlierRecordsPerRequestMax = 100 * kEarlierRecordsMax;
 
