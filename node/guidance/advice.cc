@@ -96,7 +96,7 @@ void drop_if_amended(const StateReader& state, facts::Assessor& assessor, const 
   if (!event.other().Is<v1::CorrectCertificate>()) return;
   std::erase_if(concerns.list, [](const facts::Concern& concern) {
     return concern.source.empty() && (concern.code() == "zone_differs" || concern.code() == "mined_after_export" ||
-                                      concern.code() == "mined_in_closure");
+                                      concern.code() == "mined_in_closure" || concern.code() == "licence_revoked");
   });
   if (concerns.level() != facts::ConcernLevel::kStop) return;
   auto draft = amendment_draft(state, event);
