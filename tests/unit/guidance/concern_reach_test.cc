@@ -322,6 +322,7 @@ TEST_F(ConcernReach, AnEmbargoReachesTheReexportsOfAPaperWithoutAnOrigin) {
   EXPECT_EQ(codes(second), ConcernCodes{});
   boost::json::object embargo = measure_on("AO");
   embargo["kind"] = "embargo_origin";
+  embargo["resolution"] = "Resolution 1";
   ledger::adopt_event(world_, embargo);
   EXPECT_EQ(codes(second), ConcernCodes{"check measure_proposed"});
   as_root("EC", ledger::proposed_in(world_, "MO-1"));
