@@ -205,6 +205,9 @@ test('an officer reads attached notes in the history, and the printed certificat
       /^Note attached\s+Issued on a forged invoice\s+India[^]*<b>Seen in Dubai<\/b>[^]*\nIssued\n/);
   assert.match(await textOf('.concern.check'), /forged invoice/);
   assert.equal(text.match(/Seen in Dubai/g).length, 1);
+  await browser.press('Actions');
+  const proof = await browser.savedBy('Download proof of this record');
+  assert.ok(proof.includes(noted) && !proof.includes('forged invoice'), 'a proof for a bank must omit the notes');
   await browser.press('View chain of custody');
   await browser.see('contain attached notes that traders and banks may not read');
 
@@ -215,6 +218,12 @@ test('an officer reads attached notes in the history, and the printed certificat
   const {pages, scan} = await printPages(browser);
   assert.doesNotMatch(pages.join(), /Open concerns|Note attached|forged invoice/);
   scanned = new URL(scan()).hash;
+});
+
+test('a list shows one tag for several notes of the same level', async () => {
+  office.send('IN', {action: 'cert.note', number: noted, text: 'The exporter was asked'});
+  const {text} = await look(`http://${nodes.IN}/certificates`);
+  assert.equal(text.match(/Check: Note attached/g).length, 1);
 });
 
 test('a trader sees no trace of the notes, no warning and no advice to sign in', async () => {
