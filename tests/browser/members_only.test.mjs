@@ -205,7 +205,6 @@ test('an officer reads attached notes in the history, and the printed certificat
       /^Note attached\s+Issued on a forged invoice\s+India[^]*<b>Seen in Dubai<\/b>[^]*\nIssued\n/);
   assert.match(await textOf('.concern.check'), /forged invoice/);
   assert.equal(text.match(/Seen in Dubai/g).length, 1);
-  await browser.press('Actions');
   const proof = await browser.savedBy('Download proof of this record');
   assert.ok(proof.includes(noted) && !proof.includes('forged invoice'), 'a proof for a bank must omit the notes');
   await browser.press('View chain of custody');
