@@ -10,6 +10,7 @@
 #include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/origin.pb.h"
 #include "node/facts/concerns/assessor.h"
+#include "node/facts/concerns/lost_certificates.h"
 #include "node/facts/concerns/restriction_concerns.h"
 #include "node/facts/importer_report.h"
 #include "node/ledger/lookups/active_measures.h"
@@ -33,13 +34,10 @@ void for_each_number_of_goods(const ledger::Transaction& records, const v1::Cert
     visit(first);
     for (char digit = '2'; digit < id.back(); ++digit) visit(first + digit);
   }
-  std::string number = certificate.replaces();
-  for (int passed = 0; !number.empty(); ++passed) {
-    const auto lost = records.find<v1::CertificateRecord>(number);
-    if (!lost || passed == kLostCertificatesMax) throw RecordUnavailable{};
-    visit(number);
-    number = lost->replaces();
-  }
+  visit_lost_certificates(records, certificate, [&](const v1::CertificateRecord& lost) {
+    visit(lost.number());
+    return true;
+  });
 }
 
 struct Comparison {

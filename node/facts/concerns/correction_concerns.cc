@@ -13,6 +13,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "node/facts/concerns/assessor.h"
 #include "node/facts/concerns/certificate_steps.h"
+#include "node/facts/concerns/lost_certificates.h"
 #include "node/facts/corrected_fields.h"
 #include "node/facts/phase.h"
 #include "node/facts/rules_view.h"
@@ -135,15 +136,12 @@ void find_applied_corrections(const StateReader& state, const v1::CertificateRec
 void find_steps_undone_before_loss(const StateReader& state, const v1::CertificateRecord& certificate,
                                    Findings& findings) {
   if (!ledger::is_in_use(certificate)) return;
-  std::string number = certificate.replaces();
-  for (int passed = 0; !number.empty(); ++passed) {
-    const auto lost = ledger::Transaction(state).find<v1::CertificateRecord>(number);
-    if (!lost || passed == kLostCertificatesMax) throw RecordUnavailable{};
-    const AppliedCorrections applied = applied_corrections(state, lost->last_correction());
+  visit_lost_certificates(ledger::Transaction(state), certificate, [&](const v1::CertificateRecord& lost) {
+    const AppliedCorrections applied = applied_corrections(state, lost.last_correction());
     find_undone_steps(certificate, applied, findings);
-    require_all_corrections(*lost, applied);
-    number = lost->replaces();
-  }
+    require_all_corrections(lost, applied);
+    return true;
+  });
 }
 
 void find_pending_corrections(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,

@@ -16,9 +16,6 @@
 
 namespace kimberlite::facts {
 
-/// The most lost certificates that are read for one replacement.
-inline constexpr int kLostCertificatesMax = 10;
-
 struct Finding {
   Concern concern;
   /// The state key of the record with the details, if the reader of the assessed record may be unable to read it.

@@ -4,7 +4,7 @@
 #include <optional>
 #include <ranges>
 
-#include "node/facts/concerns/assessor.h"
+#include "node/facts/concerns/lost_certificates.h"
 #include "node/facts/rules_view.h"
 #include "node/ledger/certificate/incident.h"
 #include "node/ledger/state_key.h"
@@ -41,15 +41,14 @@ void find_own_duplicate(const StateReader& state, const v1::CertificateRecord& c
 }
 
 /// A replacement inherits the count of reports, but the reports stay under the lost certificate's number.
-void find_lost_duplicates(const StateReader& state, std::string number, Findings& findings) {
-  for (int passed = 0; !number.empty(); ++passed) {
-    const auto lost = ledger::Transaction(state).find<v1::CertificateRecord>(number);
-    if (!lost || passed == kLostCertificatesMax) throw RecordUnavailable{};
-    if (lost->second_papers() == 0) return;
-    if (open_incident(state, number))
-      findings.push_back({make_concern("duplicate_before_loss", ConcernLevel::kCheck, "", 0, {{"record", number}})});
-    number = lost->replaces();
-  }
+void find_lost_duplicates(const StateReader& state, const v1::CertificateRecord& certificate, Findings& findings) {
+  visit_lost_certificates(ledger::Transaction(state), certificate, [&](const v1::CertificateRecord& lost) {
+    if (lost.second_papers() == 0) return false;
+    if (open_incident(state, lost.number()))
+      findings.push_back(
+          {make_concern("duplicate_before_loss", ConcernLevel::kCheck, "", 0, {{"record", lost.number()}})});
+    return true;
+  });
 }
 
 }  // namespace
@@ -57,7 +56,7 @@ void find_lost_duplicates(const StateReader& state, std::string number, Findings
 void find_duplicate_reports(const StateReader& state, const v1::CertificateRecord& certificate, Findings& findings) {
   if (certificate.second_papers() == 0) return;
   find_own_duplicate(state, certificate, findings);
-  find_lost_duplicates(state, certificate.replaces(), findings);
+  find_lost_duplicates(state, certificate, findings);
 }
 
 void find_number_reports(const StateReader& state, const std::string& number, Findings& findings) {
