@@ -54,9 +54,9 @@ class Assessor {
   Assessor(const Assessor&) = delete;
   Assessor& operator=(const Assessor&) = delete;
 
-  /// Returns the certificate's own concerns, and the stops and checks of its direct sources, all as checks. If the
-  /// state has a lister(), it also finds what no proof can show, and the concerns of the mines behind earlier
-  /// shipments.
+  /// Returns the certificate's own concerns, and the stops and checks of its direct sources, all as checks. Notes
+  /// that were attached to a source after its receipt stay notes. If the state has a lister(), the result also has
+  /// comparisons, indirect restrictions and the concerns of the mines behind earlier shipments.
   Concerns of(const v1::CertificateRecord& certificate);
   /// Like of(), but inherits nothing. It is for a chain of custody, which assesses the sources themselves.
   Concerns own(const v1::CertificateRecord& certificate);
