@@ -7,9 +7,13 @@ file(GLOB fact_sources CONFIGURE_DEPENDS facts/*.cc facts/*/*.cc)
 add_library(kimberlite_facts STATIC ${fact_sources})
 target_link_libraries(kimberlite_facts PUBLIC kimberlite_proto kimberlite_ledger PRIVATE kimberlite_warnings)
 
+file(GLOB prepare_sources CONFIGURE_DEPENDS prepare/*.cc prepare/*/*.cc)
+add_library(kimberlite_prepare STATIC ${prepare_sources})
+target_link_libraries(kimberlite_prepare PUBLIC kimberlite_facts PRIVATE kimberlite_warnings)
+
 file(GLOB guidance_sources CONFIGURE_DEPENDS guidance/*.cc guidance/*/*.cc)
 add_library(kimberlite_guidance STATIC ${guidance_sources})
-target_link_libraries(kimberlite_guidance PUBLIC kimberlite_facts PRIVATE kimberlite_warnings)
+target_link_libraries(kimberlite_guidance PUBLIC kimberlite_prepare PRIVATE kimberlite_warnings)
 
 file(GLOB access_sources CONFIGURE_DEPENDS access/*.cc)
 add_library(kimberlite_access STATIC ${access_sources})

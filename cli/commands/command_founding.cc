@@ -29,7 +29,7 @@
 #include "cli/network/genesis_review.h"
 #include "cli/network/permanent_choices.h"
 #include "cli/terminal/context.h"
-#include "node/guidance/warnings/territory_warnings.h"
+#include "node/prepare/warnings/territory_warnings.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
 #include "proto/base/text_file.h"
@@ -297,7 +297,7 @@ Result<GenesisDocument> genesis_from_offer_files(const GatherArguments& argument
 
 std::vector<std::string> warnings_for_founders(const GenesisDocument& document, const NetworkTemplate* source) {
   std::vector<std::string> warnings = founding_warnings(document, source);
-  for (const guidance::EventWarning& warning : guidance::territory_warnings(document)) warnings.push_back(warning.text);
+  for (const prepare::EventWarning& warning : prepare::territory_warnings(document)) warnings.push_back(warning.text);
   return warnings;
 }
 

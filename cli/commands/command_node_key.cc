@@ -183,7 +183,7 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
                 "the command uses this file for the new key, but the file contains a key that is already in use",
                 "Move the file elsewhere, then run the command again.");
   if (!resumed) {
-    const ValidatorChange change{set.validators, guidance::with_replaced_key(set.validators, fresh)};
+    const ValidatorChange change{set.validators, prepare::with_replaced_key(set.validators, fresh)};
     TRY(confirm_if_network_stops(context, config, change, arguments.yes));
     if (!has_next) TRY(save_new_key(next, generated));
     TRY(register_new_key(context, config, next, fresh));

@@ -274,7 +274,7 @@ ExitCode show(const Context& context, const std::string& typed) {
   if (context.options.json) {
     json::object response{{"key", *key}, {"height", value->height()}};
     values->add_record(**message, response);
-    if (*corrections) response["corrections"] = guidance::corrections_to_json(**corrections);
+    if (*corrections) response["corrections"] = prepare::corrections_to_json(**corrections);
     json::object referenced;
     for (const ReferencedRecord& other : *behind) referenced[other.key] = record_to_json(*other.record);
     if (!referenced.empty()) response["referenced"] = std::move(referenced);

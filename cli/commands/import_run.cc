@@ -16,7 +16,6 @@
 #include "cli/home/files.h"
 #include "cli/home/token_key.h"
 #include "cli/import/admission_keys.h"
-#include "cli/import/dry_run_ledger.h"
 #include "cli/import/earlier_versions.h"
 #include "cli/import/import_check.h"
 #include "cli/import/import_progress.h"
@@ -30,6 +29,7 @@
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/trader_messages.h"
 #include "cli/nodes/value_reader.h"
+#include "cli/signing/dry_run_ledger.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "node/ledger/genesis_state.h"
@@ -250,12 +250,12 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
   std::uint64_t allocated = 0;
   options.on_allocated = [&allocated] { ++allocated; };
   if (!arguments.check_only)
-    options.confirm_stock_warning = [&](const LineResult& row, const guidance::EventWarning& warning) {
+    options.confirm_stock_warning = [&](const LineResult& row, const prepare::EventWarning& warning) {
       context.err << "warning: before sending line " << row.line << " (" << printable(row.subject)
                   << "): " << printable(warning.text) << '\n';
       return !on_terminal() || context.options.json || arguments.file == kStandardInput || confirm_sending(context);
     };
-  const guidance::TableLookup lookup = make_table_lookup(config);
+  const prepare::TableLookup lookup = make_table_lookup(config);
   options.tables = lookup;
   options.stock = make_table_lookup(config, context.timeout_ms());
   options.list_records = record_lister(config, context.timeout_ms());

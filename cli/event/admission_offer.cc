@@ -8,7 +8,7 @@
 #include "cli/home/files.h"
 #include "cli/network/founding.h"
 #include "cli/network/participant_list.h"
-#include "node/guidance/warnings/membership_warnings.h"
+#include "node/prepare/warnings/membership_warnings.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
 #include "proto/genesis/offer_check.h"
@@ -74,7 +74,7 @@ Result<void> check_offer_address_is_free(const EventArguments& arguments, Remote
   if (typed == arguments.texts.end() || typed->second.empty()) return {};
   TRY_ASSIGN(const auto address, canonical_node_address(typed->second, arguments.offer));
   TRY_ASSIGN(const std::string other, state.read([&](const StateReader& records) {
-    return guidance::other_user_of_address(records, arguments.first, address);
+    return prepare::other_user_of_address(records, arguments.first, address);
   }));
   if (other.empty()) return {};
   return fail(Reason::BAD_REQUEST, arguments.offer,

@@ -13,7 +13,7 @@
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
-#include "node/guidance/empty_field.h"
+#include "node/prepare/empty_field.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
 #include "proto/rules_features.h"
@@ -66,8 +66,8 @@ std::set<std::string> fields_as_declared(const v1::Event& typed, const v1::Event
   const google::protobuf::Descriptor& type = *after->kind->type;
   for (int index = 0; index < type.field_count(); ++index) {
     const google::protobuf::FieldDescriptor& field = *type.field(index);
-    if (field_option(field).default_() == v1::FieldOption::AS_DECLARED && guidance::is_empty(*before->message, field) &&
-        !guidance::is_empty(*after->message, field))
+    if (field_option(field).default_() == v1::FieldOption::AS_DECLARED && prepare::is_empty(*before->message, field) &&
+        !prepare::is_empty(*after->message, field))
       names.insert(json_name(field));
   }
   return names;
@@ -100,7 +100,7 @@ std::string finality_for_signer(const v1::Event& event, std::uint32_t rules_vers
   return "This network can withdraw a receipt only for a short time, and only until its goods are re-exported.\n";
 }
 
-void print_advice(const Context& context, const guidance::Advice& advice) {
+void print_advice(const Context& context, const prepare::Advice& advice) {
   const std::vector<facts::Concern>& concerns = advice.concerns.list;
   const std::vector<std::string> lines = facts::concern_lines(advice.concerns);
   for (std::size_t index = 0; index < lines.size(); ++index) {
@@ -110,11 +110,11 @@ void print_advice(const Context& context, const guidance::Advice& advice) {
   }
   if (!advice.stops.empty())
     context.err << "warning: This event moves the goods on despite a stop. The ledger may accept it all the same.\n";
-  for (const guidance::EventWarning& warning : advice.warnings)
+  for (const prepare::EventWarning& warning : advice.warnings)
     context.err << "warning: " << printable(with_commands(warning.text)) << '\n';
 }
 
-bool confirm_sending(const Context& context, const guidance::Advice& advice) {
+bool confirm_sending(const Context& context, const prepare::Advice& advice) {
   return prompt_yes_no(context, std::string("Accepted events stay on the ledger permanently. ") +
                                     (advice.stops.empty() ? "Send now?" : "Send despite the stop?"));
 }

@@ -8,7 +8,7 @@
 
 #include "cli/event/referenced_records.h"
 #include "cli/terminal/context.h"
-#include "node/guidance/advice.h"
+#include "node/prepare/advice.h"
 
 namespace kimberlite {
 namespace v1 {
@@ -35,14 +35,14 @@ std::set<std::string> fields_as_declared(const v1::Event& typed, const v1::Event
 std::string effect_for_signer(const std::string& party, const v1::Event& event, const std::string& acts_for);
 
 /// Prints the concerns, worst first, and then the warnings, on standard error.
-void print_advice(const Context& context, const guidance::Advice& advice);
+void print_advice(const Context& context, const prepare::Advice& advice);
 
 /// Asks a yes-or-no question on the terminal. Returns true only for an explicit yes.
 bool prompt_yes_no(const Context& context, const std::string& prompt);
 
 /// Asks on the terminal whether to send. The question mentions it if `advice` has a stop that the event would override.
 /// Returns true only for an explicit yes.
-bool confirm_sending(const Context& context, const guidance::Advice& advice = {});
+bool confirm_sending(const Context& context, const prepare::Advice& advice = {});
 
 /// Returns a line about what the rules version cannot take back after a routine event, or "".
 std::string finality_for_signer(const v1::Event& event, std::uint32_t rules_version);

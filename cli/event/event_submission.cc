@@ -20,19 +20,19 @@
 #include "cli/home/access_key.h"
 #include "cli/home/files.h"
 #include "cli/home/signing.h"
-#include "cli/import/dry_run_ledger.h"
 #include "cli/import/line_completion.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/trader_messages.h"
+#include "cli/signing/dry_run_ledger.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
-#include "node/guidance/warnings/connection_warnings.h"
-#include "node/guidance/warnings/trader_warnings.h"
 #include "node/ledger/lookups/recordings.h"
+#include "node/prepare/warnings/connection_warnings.h"
+#include "node/prepare/warnings/trader_warnings.h"
 #include "proto/base/formats.h"
 #include "proto/base/json_object.h"
 #include "proto/base/wall_clock.h"
@@ -91,9 +91,9 @@ EventSubmission::EventSubmission(const Context& context, ClientConfig config, Ge
       completion_(submitter_, make_usual_figures_lookup(tables_)),
       encryption_(context, config_, genesis_),
       attachments_(context, genesis_, config_) {
-  completion_.set_repeat_finder(guidance::RepeatFinder(tables_));
-  completion_.set_declared_lots(guidance::DeclaredLots(record_lister(config_, context.timeout_ms())));
-  completion_.set_trader_directory(guidance::TraderDirectory(record_lister(config_, context.timeout_ms())));
+  completion_.set_repeat_finder(prepare::RepeatFinder(tables_));
+  completion_.set_declared_lots(prepare::DeclaredLots(record_lister(config_, context.timeout_ms())));
+  completion_.set_trader_directory(prepare::TraderDirectory(record_lister(config_, context.timeout_ms())));
 }
 
 Result<std::string> EventSubmission::chair() {
@@ -302,8 +302,8 @@ Result<SignedBytes> EventSubmission::sign(const std::string& party, v1::Event& e
   fetch_advice(event);
   advise_on_attachments(events);
   TRY_ASSIGN(event_, values_ ? encrypt(event) : Result<v1::Event>(event));
-  TRY(guidance::check_not_recorded(advice_.warnings));
-  TRY(guidance::check_no_name_converted(advice_.warnings, typed));
+  TRY(prepare::check_not_recorded(advice_.warnings));
+  TRY(prepare::check_no_name_converted(advice_.warnings, typed));
   events.insert(events.begin() + (replaced_record_.empty() ? 0 : 1), event_);
   return sign_events(genesis_.chain_id, *signer, events, TimeMs{ledger_time_.value + kNotAfterMs}, random_nonce());
 }
@@ -531,7 +531,7 @@ Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments ar
   const bool accepts_id = !field_option(*verb.first).as_printed();
   if (is_number && !(accepts_id ? is_certificate_id(arguments.first) : is_certificate_number(arguments.first)))
     return fail(Reason::MALFORMED_NUMBER, arguments.first, invalid_number_message(arguments.first));
-  if (guidance::answers_correction(verb.event->name)) absl::AsciiStrToUpper(&arguments.first);
+  if (prepare::answers_correction(verb.event->name)) absl::AsciiStrToUpper(&arguments.first);
   TRY_ASSIGN(auto party, choose_party(verb, arguments));
   if (status_ && !arguments.offer.empty()) TRY(check_offer_address_is_free(arguments, current_state()));
   std::error_code no_file;

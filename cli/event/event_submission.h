@@ -22,15 +22,15 @@
 #include "cli/home/pending_envelopes.h"
 #include "cli/home/signer_choice.h"
 #include "cli/home/wallet.h"
-#include "cli/import/event_completion.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/submitter.h"
 #include "cli/nodes/value_reader.h"
+#include "cli/signing/cached_ledger.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/advice.h"
-#include "node/guidance/corrections/review.h"
-#include "node/guidance/stock/allocation.h"
+#include "node/prepare/advice.h"
+#include "node/prepare/corrections/review.h"
+#include "node/prepare/stock/allocation.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::cli {
@@ -90,7 +90,7 @@ class EventSubmission {
   /// If the event has an encrypted value, returns the event with its dollars instead.
   [[nodiscard]] const std::optional<v1::Event>& plaintext() const { return plaintext_; }
   /// Returns the warnings about the event, and the concerns of its certificate.
-  [[nodiscard]] const guidance::Advice& advice() const { return advice_; }
+  [[nodiscard]] const prepare::Advice& advice() const { return advice_; }
   /// Returns the printed warnings that are not about unusual values, such as a warning that the event would halt the
   /// network.
   [[nodiscard]] const std::vector<std::string>& safety_warnings() const { return safety_warnings_; }
@@ -110,11 +110,11 @@ class EventSubmission {
   /// Returns whether no event was sent, because it only repeats correction(). The verdict is then empty.
   [[nodiscard]] bool repeats_correction() const { return repeats_correction_; }
   /// Returns the lots that were chosen as the event's sources, if it asked for that.
-  [[nodiscard]] const std::optional<guidance::Allocation>& allocation() const { return allocation_; }
+  [[nodiscard]] const std::optional<prepare::Allocation>& allocation() const { return allocation_; }
 
  private:
   using FoundCorrection = std::optional<v1::CorrectionRecord>;
-  using CorrectionQuery = std::function<FoundCorrection(const guidance::CorrectionReader&)>;
+  using CorrectionQuery = std::function<FoundCorrection(const prepare::CorrectionReader&)>;
 
   /// For an event correct.*, chooses the key and `party`, or completes the event if a motion is to contain it.
   Result<void> prepare_correction(const EventArguments& arguments, v1::Event& event, std::string& party);
@@ -197,8 +197,8 @@ class EventSubmission {
   ClientConfig config_;
   Submitter submitter_;
   PendingEnvelopes pending_;
-  guidance::TableLookup tables_;
-  EventCompletion completion_;
+  prepare::TableLookup tables_;
+  CachedLedger completion_;
   PriceEncryption encryption_;
   Attachments attachments_;
   std::optional<ValueReader> values_;  ///< nullopt on a network with plaintext values
@@ -216,8 +216,8 @@ class EventSubmission {
   std::optional<Signer> correction_signer_;
   FoundCorrection correction_;
   bool repeats_correction_{};
-  std::optional<guidance::Allocation> allocation_;
-  guidance::Advice advice_;
+  std::optional<prepare::Allocation> allocation_;
+  prepare::Advice advice_;
   std::vector<std::string> safety_warnings_;
   std::optional<v1::GetStatusResponse> status_;  ///< nullopt if the event is signed offline, for --save
   TimeMs ledger_time_;

@@ -4,18 +4,18 @@
 
 #include "cli/event/corrections/correction_text.h"
 #include "cli/event/event_submission.h"
-#include "cli/import/event_completion.h"
 #include "cli/import/keys/correction_keys.h"
 #include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/proven_records.h"
+#include "cli/signing/cached_ledger.h"
 #include "node/facts/corrected_fields.h"
 #include "node/facts/state_view.h"
 #include "node/facts/verdicts/certificate_ids.h"
-#include "node/guidance/completion.h"
-#include "node/guidance/completion_request.h"
-#include "node/guidance/corrections/blocking_reexports.h"
-#include "node/guidance/corrections/review.h"
 #include "node/ledger/transaction.h"
+#include "node/prepare/completion.h"
+#include "node/prepare/corrections/blocking_reexports.h"
+#include "node/prepare/corrections/review.h"
+#include "node/prepare/request/completion_request.h"
 #include "proto/base/printable.h"
 #include "proto/messages/envelope.h"
 #include "proto/messages/event.h"
@@ -24,12 +24,12 @@
 namespace kimberlite::cli {
 
 bool EventSubmission::is_correction() const {
-  return has_feature(rules_version_, RulesFeature::kCorrections) && guidance::involves_correction(event_);
+  return has_feature(rules_version_, RulesFeature::kCorrections) && prepare::involves_correction(event_);
 }
 
 Result<void> EventSubmission::prepare_correction(const EventArguments& arguments, v1::Event& event,
                                                  std::string& party) {
-  if (!guidance::is_correct_event(event_name(event))) return {};
+  if (!prepare::is_correct_event(event_name(event))) return {};
   if (!status_ && party.empty())
     return fail(Reason::BAD_REQUEST, "--as", "no node responded, so the signing party cannot be looked up",
                 "Name it with --as.");
@@ -45,7 +45,7 @@ Result<void> EventSubmission::prepare_correction(const EventArguments& arguments
           event.other().UnpackTo(&sign) && !ledger::Transaction(state).find<v1::CorrectionRecord>(sign.id()))
         return fail(Reason::NOT_FOUND, "id", "this correction is not on the ledger",
                     "Check its id with `kimberlite correct NUMBER`.");
-      event = guidance::complete(state, ledger_time_, {}, event, {}).event;
+      event = prepare::complete(state, ledger_time_, {}, event, {}).event;
       return {};
     }
     const CorrectionKeys keys{state, ledger_time_, wallet_, arguments.raw.empty() ? arguments.party : party,
@@ -77,7 +77,7 @@ Result<void> EventSubmission::check_completed(const v1::Event& event, const boos
   signer.set_public_key(signing_key_);
   const auto repeated = [&](const StateReader& state) -> FoundCorrection {
     // The node also states the rules version, so the checks against proofs must not depend on it.
-    if (!has_feature(rules_version_, RulesFeature::kCorrections) || !guidance::involves_correction(event))
+    if (!has_feature(rules_version_, RulesFeature::kCorrections) || !prepare::involves_correction(event))
       return std::nullopt;
     return find_correction(state, [&](const auto& reader) { return reader.repeated_by(event, signer, typed); });
   };
@@ -97,7 +97,7 @@ void EventSubmission::review_correction(const SignedBytes& envelope) {
   const auto opened = open_envelope(envelope.bytes, genesis_.chain_id);
   if (!opened) return;
   const auto forecast = current_state().read([&](const StateReader& state) -> FoundCorrection {
-    const auto applied = ledger::apply_envelope(state, guidance::LedgerStatus(*status_).block, **opened);
+    const auto applied = ledger::apply_envelope(state, prepare::LedgerStatus(*status_).block, **opened);
     if (!applied) return std::nullopt;
     return find_correction(facts::state_with(state, applied->changes),
                            [&](const auto& reader) { return reader.result_of(event_, envelope.id.view()); });
@@ -111,9 +111,9 @@ void EventSubmission::review_correction(const SignedBytes& envelope) {
 
 Result<Verdict> EventSubmission::with_reexports(Result<Verdict> verdict) const {
   if (verdict && verdict->refusal && !number_.empty())
-    guidance::name_blocking_reexports(make_table_lookup(config_, context_.timeout_ms()), event_,
-                                      verdict->refusal->reason, json_field_path(verdict->refusal->field),
-                                      verdict->refusal->message);
+    prepare::name_blocking_reexports(make_table_lookup(config_, context_.timeout_ms()), event_,
+                                     verdict->refusal->reason, json_field_path(verdict->refusal->field),
+                                     verdict->refusal->message);
   return verdict;
 }
 

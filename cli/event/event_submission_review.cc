@@ -22,11 +22,11 @@
 #include "node/facts/concerns/assessor.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/guidance/actions.h"
-#include "node/guidance/rows/write_off_lines.h"
-#include "node/guidance/seals.h"
-#include "node/guidance/stock/allocator.h"
-#include "node/guidance/warnings/document_warnings.h"
-#include "node/guidance/warnings/repeat_finder.h"
+#include "node/prepare/rows/write_off_lines.h"
+#include "node/prepare/seals.h"
+#include "node/prepare/stock/allocator.h"
+#include "node/prepare/warnings/document_warnings.h"
+#include "node/prepare/warnings/repeat_finder.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
@@ -36,7 +36,7 @@
 namespace kimberlite::cli {
 namespace {
 
-void print_allocation(std::ostream& out, const guidance::Allocation& allocation) {
+void print_allocation(std::ostream& out, const prepare::Allocation& allocation) {
   Table table({"lot", "received", "imported by", "origins", ">remaining ct", ">allocated ct", "left out"});
   for (const auto& [lot, taken, stop] : allocation.lots) {
     const std::string frozen = lot.frozen == 0 ? "" : format_hundredths_grouped(lot.frozen) + " ct frozen";
@@ -54,12 +54,12 @@ void print_allocation(std::ostream& out, const guidance::Allocation& allocation)
 }  // namespace
 
 Result<void> EventSubmission::allocate_sources(v1::Event& event) {
-  if (!guidance::asks_for_allocation(event)) return {};
+  if (!prepare::asks_for_allocation(event)) return {};
   if (!status_)
     return fail(
         Reason::UNAVAILABLE, "--allocated", "no node responded, so no lots can be chosen",
         "Run the command with --dry-run where a node can be reached, and add the lots that it lists with --source.");
-  guidance::Allocator allocator(make_table_lookup(config_, context_.timeout_ms()));
+  prepare::Allocator allocator(make_table_lookup(config_, context_.timeout_ms()));
   allocator.require_height(status_->final_height());
   const auto allocate = [&](const StateReader& state) {
     return allocator.allocate(state, {party_, ledger_time_}, event);
@@ -87,8 +87,8 @@ std::string EventSubmission::with_leading_zeros(const EventKind& event, const st
 }
 
 void EventSubmission::ask_about_seals(v1::Event& event, const boost::json::object& typed) const {
-  if (prompts_user_ && guidance::omits_seals(event, typed)) {
-    const bool may_omit = guidance::can_leave_seals_unreported(rules_version_);
+  if (prompts_user_ && prepare::omits_seals(event, typed)) {
+    const bool may_omit = prepare::can_leave_seals_unreported(rules_version_);
     context_.err << "Were all seals intact on arrival? "
                  << (may_omit ? "[y/n, or Enter if you did not see them] " : "[y/N] ") << std::flush;
     std::string reply;
@@ -97,28 +97,28 @@ void EventSubmission::ask_about_seals(v1::Event& event, const boost::json::objec
     if (reply == "n" || reply == "no") return;
     event.mutable_receipt_acknowledge()->set_seals_intact(reply == "y" || reply == "yes");
   }
-  guidance::mark_omitted_seals(event, typed, rules_version_);
+  prepare::mark_omitted_seals(event, typed, rules_version_);
 }
 
 void EventSubmission::fetch_advice(const v1::Event& event) {
-  const guidance::SigningParty signer{party_, ledger_time_};
+  const prepare::SigningParty signer{party_, ledger_time_};
   if (status_)
     if (auto advice = completion_.advise(signer, event, as_declared_.contains("carats"))) {
       advice_ = *std::move(advice);
-      if (allocation_) std::ranges::move(guidance::warnings_about(*allocation_), std::back_inserter(advice_.warnings));
-      if (!guidance::is_write_off_line(event)) return;
-      guidance::WriteOffLines earlier(record_lister(config_, context_.timeout_ms()),
-                                      make_table_lookup(config_, context_.timeout_ms()), status_->final_height());
+      if (allocation_) std::ranges::move(prepare::warnings_about(*allocation_), std::back_inserter(advice_.warnings));
+      if (!prepare::is_write_off_line(event)) return;
+      prepare::WriteOffLines earlier(record_lister(config_, context_.timeout_ms()),
+                                     make_table_lookup(config_, context_.timeout_ms()), status_->final_height());
       if (const auto warning = earlier.check_single(signer, event)) advice_.warnings.push_back(*warning);
       return;
     }
   // Some warnings need only the event and the genesis document.
   const auto from_genesis = [&](const StateReader& state) {
-    return guidance::warnings_about(state, event, [](const auto&...) { return std::nullopt; }, signer);
+    return prepare::warnings_about(state, event, [](const auto&...) { return std::nullopt; }, signer);
   };
   advice_.warnings = genesis_records(genesis_).read(from_genesis).value();
   // Silence would read as an all-clear.
-  if (event.has_certificate_issue()) advice_.warnings.push_back(guidance::repeat_unchecked_warning());
+  if (event.has_certificate_issue()) advice_.warnings.push_back(prepare::repeat_unchecked_warning());
   using enum facts::Facts;
   if (!event_certificate_number(event).empty())
     advice_.concerns.missing = {kIncidents, kRestrictions, kTraderReports, kSources};
@@ -127,7 +127,7 @@ void EventSubmission::fetch_advice(const v1::Event& event) {
 void EventSubmission::advise_on_attachments(const std::vector<v1::Event>& other_events) {
   if (!status_ || attachments_.empty()) return;
   const auto warning = completion_.read_stored(party_, [&](const StateReader& state) {
-    return guidance::document_quota_warning(state, other_events, {party_, ledger_time_});
+    return prepare::document_quota_warning(state, other_events, {party_, ledger_time_});
   });
   if (warning && *warning) advice_.warnings.push_back(**warning);
 }

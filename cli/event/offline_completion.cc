@@ -12,11 +12,11 @@
 #include "cli/home/signing.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/stock.pb.h"
-#include "node/guidance/completion.h"
-#include "node/guidance/corrections/review.h"
-#include "node/guidance/empty_field.h"
-#include "node/guidance/stock/write_offs.h"
 #include "node/ledger/genesis_state.h"
+#include "node/prepare/completion.h"
+#include "node/prepare/corrections/review.h"
+#include "node/prepare/empty_field.h"
+#include "node/prepare/stock/write_offs.h"
 #include "proto/base/formats.h"
 #include "proto/confidential/genesis_setting.h"
 #include "proto/messages/event.h"
@@ -43,7 +43,7 @@ std::vector<std::string> options_needing_ledger(const v1::Event& event, const bo
     const bool may_lack = verb->group == kCorrectionGroup && shape_of(*option.field) == Shape::kDate &&
                           field_option(*option.field).optional();
     if (is_from_ledger && !may_lack && (!is_flag || is_kept_flag(*verb, option)) && !is_dropped &&
-        guidance::is_empty(*content->message, *option.field) && !typed.contains(json_name(*option.field)))
+        prepare::is_empty(*content->message, *option.field) && !typed.contains(json_name(*option.field)))
       flags.push_back(option.flag);
   }
   return flags;
@@ -65,14 +65,14 @@ Result<v1::Event> complete_offline(const GenesisDocument& genesis, const Signer&
         Reason::UNAVAILABLE, absl::StrJoin(flags, ", "),
         "no node responded, so the ledger cannot supply the defaults of these options",
         std::string("Give their values") +
-            (guidance::is_correct_event(event_name(event)) || event_name(event) == "ban.amend" ? " (--clear for none)"
-                                                                                               : "") +
+            (prepare::is_correct_event(event_name(event)) || event_name(event) == "ban.amend" ? " (--clear for none)"
+                                                                                              : "") +
             ", or "
             "run the command where a node can be reached.");
   // Without a party, completion derives no ids or origins from the outdated genesis records.
-  const guidance::Office office{.holder = signer.holder, .day = local_civil_day()};
+  const prepare::Office office{.holder = signer.holder, .day = local_civil_day()};
   const auto complete = [&](const StateReader& state) -> Result<v1::Event> {
-    v1::Event filled = guidance::complete(state, now, office, event, typed).event;
+    v1::Event filled = prepare::complete(state, now, office, event, typed).event;
     v1::StockWriteOff write_off;
     const bool is_write_off = filled.other().UnpackTo(&write_off);
     for (const v1::Source& source : is_write_off ? write_off.sources() : event.certificate_issue().sources())
@@ -80,7 +80,7 @@ Result<v1::Event> complete_offline(const GenesisDocument& genesis, const Signer&
           is_listed_as_unconnected(state, prefix_holder_now(state, source.number())))
         return std::unexpected(id_needed_offline(source.number(), signer.party));
     if (!is_write_off || !write_off.id().empty()) return filled;
-    write_off.set_id(guidance::content_id(signer.party, write_off));
+    write_off.set_id(prepare::content_id(signer.party, write_off));
     return make_event(write_off);
   };
   TRY_ASSIGN(auto completed, genesis_records(genesis).read(complete));

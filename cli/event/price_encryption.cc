@@ -83,10 +83,10 @@ Result<std::optional<ProvenState>> PriceEncryption::stored_proof(const std::vect
   return newest;
 }
 
-Result<guidance::Encrypted> PriceEncryption::encrypt(const EncryptionRequest& request, const v1::Event& event) {
+Result<prepare::Encrypted> PriceEncryption::encrypt(const EncryptionRequest& request, const v1::Event& event) {
   TRY(check_proposed_event(event));
   TRY_ASSIGN(const EventContent content, open_event(event));
-  if (content.kind->price_fields.empty()) return guidance::Encrypted{event};
+  if (content.kind->price_fields.empty()) return prepare::Encrypted{event};
   const bool carries_value = content.kind->encrypted_value_field != nullptr;
   if (carries_value && request.will_send) {
     retry_file_ = std::filesystem::path(context_.options.home) / "unanswered" /
@@ -95,7 +95,7 @@ Result<guidance::Encrypted> PriceEncryption::encrypt(const EncryptionRequest& re
     if (auto bytes = read_file(retry_file_, kEnvelopeBytesMax);
         bytes && earlier.ParseFromString(*bytes) && event_name(earlier) == event_name(event)) {
       encrypted_event_ = *std::move(bytes);
-      return guidance::Encrypted{earlier};
+      return prepare::Encrypted{earlier};
     }
   }
 
@@ -120,7 +120,7 @@ Result<guidance::Encrypted> PriceEncryption::encrypt(const EncryptionRequest& re
     return founding_record(founding, key);
   });
   TRY_ASSIGN(auto encrypted, state.read([&](const StateReader& records) {
-    return guidance::encrypt_prices(
+    return prepare::encrypt_prices(
         {records, request.ledger_time, genesis_.chain_id.view(), request.party, request.open}, event);
   }));
   if (encrypted) encrypted_event_ = serialize_canonical(encrypted->event);

@@ -11,7 +11,7 @@
 #include "cli/home/home.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/encryption.h"
+#include "node/prepare/encryption.h"
 #include "proto/base/error.h"
 #include "proto/genesis/genesis.h"
 #include "proto/state/state_proof.h"
@@ -34,9 +34,9 @@ class PriceEncryption {
   PriceEncryption(const Context& context, const ClientConfig& config, const GenesisDocument& genesis)
       : context_(context), config_(config), genesis_(genesis) {}
 
-  /// Returns the event to sign. Fails as guidance::encrypt_prices() and fetch_proven_record() do. Offline, fails with
+  /// Returns the event to sign. Fails as prepare::encrypt_prices() and fetch_proven_record() do. Offline, fails with
   /// UNAVAILABLE if a proof is missing, and with the errors of verify_state_proof() if a given one is invalid.
-  Result<guidance::Encrypted> encrypt(const EncryptionRequest& request, const v1::Event& event);
+  Result<prepare::Encrypted> encrypt(const EncryptionRequest& request, const v1::Event& event);
 
   /// Saves the result of encrypt() in the home folder's unanswered/. Seeds are random, so a repeated command would
   /// otherwise sign a different event, and both could take effect. Call it before sending. Fails with STORE_IO.

@@ -12,7 +12,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/changed_ban.h"
+#include "node/prepare/changed_ban.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"
@@ -92,7 +92,7 @@ Result<std::vector<ReferencedRecord>> records_referenced_by(const v1::Event& eve
   std::vector<ReferencedRecord> records;
   TRY(append_record(key, read, records));
   if (!records.empty()) TRY(check_signed_digests(content, records.front()));
-  TRY(append_record(guidance::changed_ban_key(*content.message, party), read, records));
+  TRY(append_record(prepare::changed_ban_key(*content.message, party), read, records));
   auto behind = records_behind_motion(key, read);
   if (!behind) return behind;
   std::ranges::move(*behind, std::back_inserter(records));

@@ -8,8 +8,8 @@
 #include "cli/event/corrections/correction_text.h"
 #include "cli/event/key_review.h"
 #include "cli/terminal/colour.h"
-#include "node/guidance/corrections/review.h"
-#include "node/guidance/warnings/membership_warnings.h"
+#include "node/prepare/corrections/review.h"
+#include "node/prepare/warnings/membership_warnings.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
@@ -47,7 +47,7 @@ ExitCode print_repeated_correction(const Context& context, const EventSubmission
                                  correction.state() == v1::CORRECTION_STATE_PENDING ? "proposed" : "unchanged"},
                                 {"action", submission.action()},
                                 {"number", submission.number()},
-                                {"correction", guidance::review_to_json(correction)}}
+                                {"correction", prepare::review_to_json(correction)}}
                 << '\n';
   else
     context.out << "This is already on the ledger, so nothing was sent."
@@ -60,8 +60,8 @@ ExitCode print_repeated_correction(const Context& context, const EventSubmission
 /// or under "doubts", so both keys list it.
 json::array listed_warnings(const EventSubmission& submission) {
   json::array texts(submission.safety_warnings().begin(), submission.safety_warnings().end());
-  for (const guidance::EventWarning& warning : submission.advice().warnings)
-    if (warning.name == guidance::kNoProof) texts.emplace_back(warning.text);
+  for (const prepare::EventWarning& warning : submission.advice().warnings)
+    if (warning.name == prepare::kNoProof) texts.emplace_back(warning.text);
   return texts;
 }
 
@@ -78,8 +78,8 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
                         {"envelope_id", verdict.id.hex()},
                         {"node", verdict.node},
                         {"event", event_to_json(submission.event())}};
-    guidance::add_to_json(submission.advice(), object);
-    if (const auto& allocation = submission.allocation()) object["allocation"] = guidance::to_json(*allocation);
+    prepare::add_to_json(submission.advice(), object);
+    if (const auto& allocation = submission.allocation()) object["allocation"] = prepare::to_json(*allocation);
     if (submission.plaintext()) object["plaintext"] = event_to_json(*submission.plaintext());
     if (json::array warnings = listed_warnings(submission); !warnings.empty()) object["warnings"] = std::move(warnings);
     if (verdict.refusal) {
@@ -87,7 +87,7 @@ ExitCode print_submission_result(const Context& context, EventSubmission& submis
       object["field"] = verdict.refusal->field;
       object["message"] = verdict.refusal->message.text();
     } else {
-      if (correction) object["correction"] = guidance::review_to_json(*correction);
+      if (correction) object["correction"] = prepare::review_to_json(*correction);
       object["height"] = verdict.height;
       object["log_index"] = verdict.log_index;
       if (const std::string id = dry_run ? "" : submission.created_id(); !id.empty()) object["created_id"] = id;

@@ -1,15 +1,15 @@
 #include "cli/event/trader_names.h"
 
 #include "cli/nodes/record_pages.h"
-#include "node/guidance/warnings/trader_warnings.h"
+#include "node/prepare/warnings/trader_warnings.h"
 
 namespace kimberlite::cli {
 
 std::string describe_unknown_trader(const ClientConfig& config, std::int64_t timeout_ms, const std::string& participant,
                                     const std::string& trader) {
-  guidance::TraderDirectory traders(record_lister(config, timeout_ms));
+  prepare::TraderDirectory traders(record_lister(config, timeout_ms));
   if (trader.empty() || traders.is_registered(participant, trader).value_or(true)) return {};
-  return guidance::describe_unregistered(participant, trader, traders.all());
+  return prepare::describe_unregistered(participant, trader, traders.all());
 }
 
 }  // namespace kimberlite::cli

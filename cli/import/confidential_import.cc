@@ -8,8 +8,8 @@
 
 #include "cli/home/viewing_keys.h"
 #include "cli/import/admission_keys.h"
-#include "cli/import/event_completion.h"
-#include "cli/import/line_order.h"
+#include "cli/signing/cached_ledger.h"
+#include "cli/signing/records_concerned.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/facts/verdicts/certificate_ids.h"
@@ -22,7 +22,7 @@
 namespace kimberlite::cli {
 namespace {
 
-using guidance::Encrypted;
+using prepare::Encrypted;
 
 /// How often a proof is requested again if it differs from the unproven record. The delay grows with each attempt.
 constexpr int kProofRetriesMax = 10;
@@ -76,7 +76,7 @@ std::map<std::string, std::uint64_t> count_dropped_prices(const ImportFile& file
   return counts;
 }
 
-ConfidentialImport::ConfidentialImport(ConfidentialOptions options, const Digest& chain_id, EventCompletion& completion,
+ConfidentialImport::ConfidentialImport(ConfidentialOptions options, const Digest& chain_id, CachedLedger& completion,
                                        const ImportJournal& journal)
     : options_(std::move(options)),
       chain_id_(chain_id),
@@ -176,7 +176,7 @@ Result<Result<Encrypted>> ConfidentialImport::encrypt(const std::string& party, 
       return read_record(party, key, proves_certificates);
     });
     return records.read([&](const StateReader& state) {
-      return guidance::encrypt_prices({state, ledger_time, chain_id_.view(), party, open_declared}, event);
+      return prepare::encrypt_prices({state, ledger_time, chain_id_.view(), party, open_declared}, event);
     });
   };
   TRY_ASSIGN(auto encrypted, attempt(false));

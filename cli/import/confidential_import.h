@@ -15,13 +15,13 @@
 #include <vector>
 
 #include "cli/home/wallet.h"
-#include "cli/import/event_completion.h"
 #include "cli/import/import_file.h"
 #include "cli/import/imported_review_texts.h"
 #include "cli/import/journal.h"
 #include "cli/nodes/remote_state.h"
+#include "cli/signing/cached_ledger.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/encryption.h"
+#include "node/prepare/encryption.h"
 #include "proto/confidential/keyring.h"
 
 namespace kimberlite::cli {
@@ -56,7 +56,7 @@ std::map<std::string, std::uint64_t> count_dropped_prices(const ImportFile& file
 class ConfidentialImport {
  public:
   /// Makes `completion` reveal prices, also with the seeds in the journal. REQUIRES: `completion` outlives this object.
-  ConfidentialImport(ConfidentialOptions options, const Digest& chain_id, EventCompletion& completion,
+  ConfidentialImport(ConfidentialOptions options, const Digest& chain_id, CachedLedger& completion,
                      const ImportJournal& journal);
   ConfidentialImport(const ConfidentialImport&) = delete;
   ConfidentialImport& operator=(const ConfidentialImport&) = delete;
@@ -64,9 +64,9 @@ class ConfidentialImport {
   /// Returns the event to sign, which has no plaintext price and no unpublished text. The inner error is a refusal of
   /// the event, with the reason that the rules give for plaintext. The outer error comes from the nodes or the disk, or
   /// is PROOF_INVALID if a node denies that values are confidential.
-  Result<Result<guidance::Encrypted>> prepare(const Signer& signer, TimeMs ledger_time, const v1::Event& event);
+  Result<Result<prepare::Encrypted>> prepare(const Signer& signer, TimeMs ledger_time, const v1::Event& event);
 
-  /// Fails like guidance::check_filled_importer(), or with the errors of the nodes. Call it before prepare().
+  /// Fails like prepare::check_filled_importer(), or with the errors of the nodes. Call it before prepare().
   Result<void> check_completed(const std::string& party, const v1::Event& completed, const boost::json::object& typed);
 
   /// Returns the line that is about to be handled for the offset 0, and then the later ones. Returns null at the end.
@@ -95,13 +95,13 @@ class ConfidentialImport {
   /// Returns a record, after it has verified those that decide who can read a price or a text.
   Result<std::optional<std::string>> read_record(const std::string& party, const std::string& key,
                                                  bool proves_certificates);
-  Result<Result<guidance::Encrypted>> encrypt(const std::string& party, TimeMs ledger_time, const v1::Event& event);
-  Result<Result<guidance::Encrypted>> prepare_review(const Signer& signer, TimeMs ledger_time, const v1::Event& event);
+  Result<Result<prepare::Encrypted>> encrypt(const std::string& party, TimeMs ledger_time, const v1::Event& event);
+  Result<Result<prepare::Encrypted>> prepare_review(const Signer& signer, TimeMs ledger_time, const v1::Event& event);
   Result<void> add_viewing_keys(Wallet& wallet, TimeMs ledger_time, std::vector<PartyEvent>& events);
 
   const ConfidentialOptions options_;
   const Digest chain_id_;
-  EventCompletion& completion_;
+  CachedLedger& completion_;
   ReviewTexts reviews_;
   Keyring seeds_;                                             ///< at most two seeds for each line
   std::map<std::string, OpenedValue> opened_;                 ///< by the value's commitment, amounts and number

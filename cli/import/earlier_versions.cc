@@ -10,7 +10,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/rows/write_off_lines.h"
+#include "node/prepare/rows/write_off_lines.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/formats.h"
 #include "proto/confidential/prices.h"
@@ -26,7 +26,7 @@ constexpr std::size_t kOtherNamesMax = 100;
 /// Returns whether the line is a well-formed event that is expected to be accepted. A write-off does not count, because
 /// only its id tells it from an equal one in another file.
 bool can_carry_over(const registers::ImportLine& line) {
-  return line.event && !line.fault && line.expect != "refused" && !guidance::is_write_off_line(*line.event);
+  return line.event && !line.fault && line.expect != "refused" && !prepare::is_write_off_line(*line.event);
 }
 
 /// Returns a digest that identifies the party's event. It ignores the fields that an import can fill in, so that a

@@ -9,8 +9,8 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
-#include "node/guidance/empty_field.h"
-#include "node/guidance/rows/references.h"
+#include "node/prepare/empty_field.h"
+#include "node/prepare/rows/references.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
@@ -41,7 +41,7 @@ v1::Event clear_defaulted_fields(const v1::Event& event, const IsLeftOut& is_lef
 }
 
 v1::Event with_printed_numbers(const v1::Event& event) {
-  return guidance::with_references(event, [](const std::string& id) { return std::string(printed_number_of(id)); });
+  return prepare::with_references(event, [](const std::string& id) { return std::string(printed_number_of(id)); });
 }
 
 /// Completion takes the origin of a re-export from its sources.
@@ -62,10 +62,10 @@ v1::Event without_defaults(const v1::Event& event) {
 bool matches_line(const v1::Event& accepted, const v1::Event& line, const boost::json::object& typed) {
   const auto line_content = open_event(line);
   if (!line_content) return false;
-  const bool has_origin = guidance::states_origin(line.certificate_issue());
+  const bool has_origin = prepare::states_origin(line.certificate_issue());
   const auto is_left_out = [&](const FieldDescriptor& field) {
     if (field_option(field).default_() == v1::FieldOption::FROM_SOURCES) return !has_origin;
-    return guidance::is_omitted(*line_content->message, field, typed);
+    return prepare::is_omitted(*line_content->message, field, typed);
   };
   v1::Event written = registers::has_assigned_id(line) ? accepted : registers::without_assigned_id(accepted);
   if (!has_origin) written = without_derived_origin(std::move(written));
@@ -73,8 +73,8 @@ bool matches_line(const v1::Event& accepted, const v1::Event& line, const boost:
     written.mutable_certificate_issue()->clear_sources();
   // An id stays only if the line names it too.
   std::set<std::string> named;
-  guidance::with_references(line, [&](const std::string& number) { return *named.insert(number).first; });
-  written = guidance::with_references(
+  prepare::with_references(line, [&](const std::string& number) { return *named.insert(number).first; });
+  written = prepare::with_references(
       written, [&](const std::string& id) { return named.contains(id) ? id : std::string(printed_number_of(id)); });
   return event_name(accepted) == event_name(line) &&
          serialize_canonical(clear_defaulted_fields(written, is_left_out)) == serialize_canonical(line);

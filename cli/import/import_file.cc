@@ -6,7 +6,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/completion.h"
+#include "node/prepare/completion.h"
 #include "proto/messages/envelope.h"
 
 namespace kimberlite::cli {
@@ -53,7 +53,7 @@ class PlaceholderLedger : public StateReader {
 std::optional<Error> shape_fault(const registers::ImportLine& line, const std::string& default_actor) {
   if (line.fault || !line.event) return line.fault;
   return shape_fault(
-      guidance::complete(PlaceholderLedger(), {}, {.holder = "XX-OFFICE"}, *line.event, *line.filled_fields).event,
+      prepare::complete(PlaceholderLedger(), {}, {.holder = "XX-OFFICE"}, *line.event, *line.filled_fields).event,
       line.actor.empty() ? default_actor : line.actor);
 }
 

@@ -8,7 +8,7 @@
 #include <absl/strings/str_join.h>
 
 #include "cli/terminal/table.h"
-#include "node/guidance/warnings/repeat_finder.h"
+#include "node/prepare/warnings/repeat_finder.h"
 
 namespace kimberlite::cli {
 
@@ -103,8 +103,8 @@ std::vector<std::string> concern_texts(const LineResult& result, bool wants_note
   return facts::concern_lines(selected);
 }
 
-bool is_repeat_unchecked(const guidance::EventWarning& warning) {
-  return warning.name == guidance::kRepeatUnchecked;
+bool is_repeat_unchecked(const prepare::EventWarning& warning) {
+  return warning.name == prepare::kRepeatUnchecked;
 }
 
 }  // namespace
@@ -126,7 +126,7 @@ void ImportAdvice::add_to(json::object& report) const {
   report["doubts"] = json::array();
   for (const LineResult& result : lines) {
     json::object own;
-    guidance::add_to_json(result.advice, own);
+    prepare::add_to_json(result.advice, own);
     for (const std::string_view list : {"doubts", "concerns"})
       for (json::value& entry : own.at(list).get_array()) {
         json::object line{{"line", result.line}, {"action", result.action}, {"number", result.subject}};
@@ -140,7 +140,7 @@ void ImportAdvice::print_checks(std::ostream& out) const {
   const auto checks = [](const LineResult& result) { return concern_texts(result, false); };
   print_line_texts(lines, "Check the goods of these rows:", "concern", checks, out);
   if (const std::string text = facts::describe_unchecked(unchecked); !text.empty()) out << '\n' << text << '\n';
-  if (has_unchecked_repeats) out << '\n' << guidance::repeat_unchecked_warning().text << '\n';
+  if (has_unchecked_repeats) out << '\n' << prepare::repeat_unchecked_warning().text << '\n';
   if (!uncompared.empty()) out << '\n';
   for (const auto& [column, rows] : uncompared)
     out << "The column " << column << " was not compared in " << format_count(rows) << (rows == 1 ? " row" : " rows")
@@ -151,7 +151,7 @@ void ImportAdvice::print_rows(std::ostream& out) const {
   const auto warnings = [](const LineResult& result) {
     std::vector<std::string> texts;
     texts.reserve(result.advice.warnings.size());
-    for (const guidance::EventWarning& warning : result.advice.warnings)
+    for (const prepare::EventWarning& warning : result.advice.warnings)
       if (!is_repeat_unchecked(warning)) texts.push_back(warning.text);
     return texts;
   };

@@ -13,7 +13,7 @@
 #include "cli/import/connecting/history_report.h"
 #include "cli/import/review/signing_review.h"
 #include "cli/terminal/exit_code.h"
-#include "node/guidance/advice.h"
+#include "node/prepare/advice.h"
 #include "proto/base/error.h"
 #include "proto/base/explanation.h"
 
@@ -37,7 +37,7 @@ struct LineResult {
   bool on_ledger = false;           ///< whether it counts as accepted because it was already on the ledger
   std::string expected;             ///< "accepted", "refused" or "refused REASON"
   bool differs = false;             ///< whether the outcome differs from `expected`
-  guidance::Advice advice = {};     ///< without the stops that the user has overridden
+  prepare::Advice advice = {};      ///< without the stops that the user has overridden
   bool has_recorded = false;        ///< whether the row's printed certificate was recorded
   bool is_price_unchecked = false;  ///< whether its price could not be compared with the encrypted one on the ledger
   std::string correction = {};      ///< the id of the correction that it proposed or signed
@@ -58,7 +58,7 @@ struct ImportAdvice {
 
   void add(const LineResult& result);
   /// Sets "unchecked", "uncompared" if it has entries, and the lists "doubts" and "concerns". Their entries are those
-  /// of guidance::add_to_json(), each with "line", "action" and "number".
+  /// of prepare::add_to_json(), each with "line", "action" and "number".
   void add_to(boost::json::object& report) const;
   /// Prints the checks, the overridden stops, and what was not checked. They belong above all other rows.
   void print_checks(std::ostream& out) const;

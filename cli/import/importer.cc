@@ -10,14 +10,15 @@
 #include "cli/import/admission_keys.h"
 #include "cli/import/genesis_line.h"
 #include "cli/import/keys/correction_keys.h"
+#include "cli/signing/records_concerned.h"
 #include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/verdicts/certificate_ids.h"
-#include "node/guidance/corrections/review.h"
-#include "node/guidance/on_ledger.h"
-#include "node/guidance/seals.h"
+#include "node/prepare/corrections/review.h"
+#include "node/prepare/on_ledger.h"
+#include "node/prepare/seals.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/civil_time.h"
 #include "proto/messages/envelope.h"
@@ -56,14 +57,14 @@ bool differs(const registers::ImportLine& line, const LineResult& result) {
 }
 
 /// Returns the median price and weight of each party's certificates in the file.
-std::map<std::string, guidance::Usual> usual_by_party(const ImportFile& file, const std::string& default_actor) {
+std::map<std::string, prepare::Usual> usual_by_party(const ImportFile& file, const std::string& default_actor) {
   std::map<std::string, std::vector<const v1::Event*>> events;
   for (const registers::ImportLine& line : file.lines) {
     const v1::Event* event = line.printed ? line.printed->event.get() : line.event.get();
     if (event != nullptr) events[line.actor.empty() ? default_actor : line.actor].push_back(event);
   }
-  std::map<std::string, guidance::Usual> usual;
-  for (const auto& [party, own] : events) usual[party] = guidance::usual_among(own);
+  std::map<std::string, prepare::Usual> usual;
+  for (const auto& [party, own] : events) usual[party] = prepare::usual_among(own);
   return usual;
 }
 
@@ -107,9 +108,9 @@ ImportReport Importer::run(ImportFile& file, const std::function<void(std::uint6
   }
   allocator_.require_height(options_.height);
   completion_.set_usual_in_file(usual_by_party(file, options_.default_actor));
-  completion_.set_repeat_finder(guidance::RepeatFinder(options_.tables, file.lines.size()));
-  completion_.set_trader_directory(guidance::TraderDirectory(options_.list_records));
-  completion_.set_declared_lots(guidance::DeclaredLots(options_.list_records));
+  completion_.set_repeat_finder(prepare::RepeatFinder(options_.tables, file.lines.size()));
+  completion_.set_trader_directory(prepare::TraderDirectory(options_.list_records));
+  completion_.set_declared_lots(prepare::DeclaredLots(options_.list_records));
   report_.has_expectations = file.has_expectations;
   report_.review = SigningReview(options_.reviewed_rows);
   progress_ = progress;
@@ -229,7 +230,7 @@ bool Importer::is_signed_by_trader(const v1::Event& event) {
 }
 
 Result<Signer> Importer::signer_of(const v1::Event& event, const std::string& party) {
-  if (!party.empty() && guidance::is_correct_event(event_name(event)) &&
+  if (!party.empty() && prepare::is_correct_event(event_name(event)) &&
       authorizing_motion(open_event(event).value()).empty()) {
     const auto choose = [&](const StateReader& state) {
       return CorrectionKeys{state, ledger_now(), wallet_, party, ""}.choose(
@@ -288,7 +289,7 @@ Result<void> Importer::start_line(LineOrder::Line index, registers::ImportLine& 
 Result<bool> Importer::claim_recording(const ActiveLine& active) {
   const v1::Event& event = *active.line->event;
   const std::string& party = active.result.party;
-  if (!guidance::changes_recording(event) || active.line->expect == "refused") return false;
+  if (!prepare::changes_recording(event) || active.line->expect == "refused") return false;
   TRY_ASSIGN(const auto version, completion_.rules_version(party));
   if (!has_feature(version, RulesFeature::kUnconnectedParticipants)) return false;
   return completion_.read_state(party, [&](const StateReader& state) {
@@ -305,16 +306,16 @@ Result<void> Importer::start_event(ActiveLine active) {
   TRY_ASSIGN(auto event, completion_.complete(signer, ledger_now(), *line.event, *line.filled_fields, written));
   TRY_ASSIGN(const bool has_sources, allocate_sources(active, event));
   if (!has_sources) return {};
-  if (guidance::omits_seals(event, *line.filled_fields)) {
+  if (prepare::omits_seals(event, *line.filled_fields)) {
     TRY_ASSIGN(const auto version, completion_.rules_version(result.party));
-    guidance::mark_omitted_seals(event, *line.filled_fields, version);
+    prepare::mark_omitted_seals(event, *line.filled_fields, version);
   }
   if (confidential_) TRY(confidential_->check_completed(result.party, event, *line.filled_fields));
   TRY_ASSIGN(const bool is_skipped, skip_repeated_acknowledgement(active, event));
   if (is_skipped) return {};
   if (confidential_ && event.has_certificate_correct() && line.expect != "refused" &&
       journal_.find(line.number, ImportStep::kEvent) == nullptr) {
-    const auto repeats = [&](const StateReader& state) { return guidance::repeats_correction(state, event); };
+    const auto repeats = [&](const StateReader& state) { return prepare::repeats_correction(state, event); };
     TRY_ASSIGN(result.on_ledger, completion_.read_state(result.party, repeats));
     if (result.on_ledger) {
       finish_line(active, Verdict());
@@ -348,7 +349,7 @@ Result<void> Importer::sign(ActiveLine active) {
 Result<void> Importer::sign_new_envelope(ActiveLine active, const std::string& refused) {
   const std::string name(step_name(active.current.step));
   const v1::Event& plaintext = active.current.event;
-  std::optional<guidance::Encrypted> hidden;
+  std::optional<prepare::Encrypted> hidden;
   if (confidential_) {
     TRY_ASSIGN(auto prepared, confidential_->prepare(active.current.signer, ledger_now(), plaintext));
     if (!prepared) return refuse_unsigned(std::move(active), prepared.error());
@@ -435,7 +436,7 @@ Result<void> Importer::handle_result(SubmitResult submitted) {
   if (!verdict.refusal) {
     add_to_review(active);
     if (options_.on_allocated && active.current.step == ImportStep::kEvent &&
-        guidance::asks_for_allocation(*active.line->event))
+        prepare::asks_for_allocation(*active.line->event))
       options_.on_allocated();
     allocator_.require_height(verdict.height);
   }
@@ -469,7 +470,7 @@ void Importer::finish_line(ActiveLine& active, const Verdict& verdict) {
     result.field = json_field_path(verdict.refusal->field);
     result.message = verdict.refusal->message;
     // The rules report a printed number that fits several records as unknown.
-    const auto ambiguous = std::ranges::find(result.advice.warnings, "ambiguous", &guidance::EventWarning::name);
+    const auto ambiguous = std::ranges::find(result.advice.warnings, "ambiguous", &prepare::EventWarning::name);
     if (ambiguous != result.advice.warnings.end()) result.message = ambiguous->text;
     if (result.has_recorded)
       result.message = result.message.prefixed("the certificate is recorded, but its receipt was refused: ");

@@ -23,34 +23,34 @@
 
 #include "cli/home/signer_choice.h"
 #include "cli/import/confidential_import.h"
-#include "cli/import/event_completion.h"
 #include "cli/import/import_file.h"
 #include "cli/import/import_report.h"
 #include "cli/import/journal.h"
 #include "cli/import/line_order.h"
 #include "cli/import/validator_change.h"
 #include "cli/nodes/submitter.h"
+#include "cli/signing/cached_ledger.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/rows/corrected_lines.h"
-#include "node/guidance/rows/paper_history.h"
-#include "node/guidance/rows/recorded_lines.h"
-#include "node/guidance/rows/row_plan.h"
-#include "node/guidance/rows/undrawn_exports.h"
-#include "node/guidance/rows/write_off_lines.h"
-#include "node/guidance/stock/allocator.h"
-#include "node/guidance/warnings/connection_warnings.h"
-#include "node/guidance/warnings/price_warnings.h"
-#include "node/guidance/warnings/repeat_finder.h"
-#include "node/guidance/warnings/trader_directory.h"
-#include "node/guidance/warnings/trader_warnings.h"
+#include "node/prepare/rows/corrected_lines.h"
+#include "node/prepare/rows/paper_history.h"
+#include "node/prepare/rows/recorded_lines.h"
+#include "node/prepare/rows/row_plan.h"
+#include "node/prepare/rows/undrawn_exports.h"
+#include "node/prepare/rows/write_off_lines.h"
+#include "node/prepare/stock/allocator.h"
+#include "node/prepare/warnings/connection_warnings.h"
+#include "node/prepare/warnings/price_warnings.h"
+#include "node/prepare/warnings/repeat_finder.h"
+#include "node/prepare/warnings/trader_directory.h"
+#include "node/prepare/warnings/trader_warnings.h"
 #include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
 
 /// The warnings that can leave a line out as a stop does, because it would publish a secret permanently, or count
 /// goods twice.
-inline constexpr std::array kStoppingWarnings{guidance::kPossibleName, guidance::kPriceInText, guidance::kOpeningStock,
-                                              guidance::kOpeningLot, guidance::kRepeatedGoods};
+inline constexpr std::array kStoppingWarnings{prepare::kPossibleName, prepare::kPriceInText, prepare::kOpeningStock,
+                                              prepare::kOpeningLot, prepare::kRepeatedGoods};
 
 /// Maximum number of unfinished lines that are considered for scheduling.
 inline constexpr std::size_t kLinesAheadMax = 4'096;
@@ -66,9 +66,9 @@ struct ImportOptions {
   /// Optional. Returns the reader for whom the concerns of an office's lines are assessed. Called once for each party.
   std::function<facts::Audience(const Signer&)> audience_of = {};
   /// Optional. Finds the certificates on the ledger that a line may repeat.
-  guidance::TableLookup tables = {};
+  prepare::TableLookup tables = {};
   /// Optional. Finds the registered traders and the earlier write-offs.
-  guidance::RecordLister list_records = {};
+  prepare::RecordLister list_records = {};
   /// Optional. Called for each finished line that the ledger has, or whose printed certificate it has.
   std::function<void(const registers::ImportLine&, const std::string& party)> on_certificate_known = {};
   /// Optional. The import may fill a ledger record's digest into an event, such as the digest of a review's findings.
@@ -81,11 +81,11 @@ struct ImportOptions {
   std::size_t reviewed_rows = 0;                         ///< the most rows that ImportReport::review keeps
   std::optional<ConfidentialOptions> confidential = {};  ///< required on a network with confidential values
   SteadyClock now = std::chrono::steady_clock::now;      ///< measures the age of cached records and of unsent envelopes
-  guidance::TableLookup stock = {};                      ///< finds lots and write-offs; optional
+  prepare::TableLookup stock = {};                       ///< finds lots and write-offs; optional
   std::uint64_t height = 0;  ///< the last final block before the import, which an allocation must see
   /// Optional. Called before signing a line that has a warning about the opening stock, but no stop. The line is left
   /// out if it returns false.
-  std::function<bool(const LineResult&, const guidance::EventWarning&)> confirm_stock_warning = {};
+  std::function<bool(const LineResult&, const prepare::EventWarning&)> confirm_stock_warning = {};
   /// Optional. Called for each accepted line whose sources this run has allocated.
   std::function<void()> on_allocated = {};
 };
@@ -143,7 +143,7 @@ class Importer {
   /// Reports the lines that proposed or signed a correction. This runs last, because a later line may add a signature.
   Result<void> report_corrections();
   /// Compares the row with the ledger, and notes the columns that could not be compared.
-  Result<guidance::RowPlan> plan_for(ActiveLine& active);
+  Result<prepare::RowPlan> plan_for(ActiveLine& active);
   /// Adds the line to the report's history. Returns true if a partner's entry decides what becomes of the line,
   /// whatever an earlier run did with it.
   Result<bool> compare_with_history(ActiveLine& active);
@@ -186,7 +186,7 @@ class Importer {
   /// after an upgrade, or if the office's records give a company another pseudonym.
   void forget_other_reading(const registers::ImportLine& line);
   /// Reports a row whose plan is to hold or to reject it.
-  void leave_out(ActiveLine& active, const guidance::RowPlan& plan);
+  void leave_out(ActiveLine& active, const prepare::RowPlan& plan);
   /// Adds the line's current event, which was accepted, to the report's review.
   void add_to_review(const ActiveLine& active);
   /// Calls on_validator_change if the envelope changes the validator set.
@@ -220,7 +220,7 @@ class Importer {
   const GenesisDocument& genesis_;
   Wallet& wallet_;
   LedgerBackend& backend_;
-  EventCompletion completion_;
+  CachedLedger completion_;
   ImportJournal& journal_;
   SignerChoice choice_;
   TimeMs ledger_time_;
@@ -229,11 +229,11 @@ class Importer {
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   std::optional<ConfidentialImport> confidential_;
   LineOrder order_;
-  guidance::RecordedLines recorded_;
-  guidance::CorrectedLines corrected_;
-  guidance::UndrawnExports undrawn_{options_.list_records};
-  guidance::WriteOffLines write_offs_{options_.list_records, options_.stock, options_.height};
-  guidance::Allocator allocator_{options_.stock};
+  prepare::RecordedLines recorded_;
+  prepare::CorrectedLines corrected_;
+  prepare::UndrawnExports undrawn_{options_.list_records};
+  prepare::WriteOffLines write_offs_{options_.list_records, options_.stock, options_.height};
+  prepare::Allocator allocator_{options_.stock};
   std::vector<std::pair<const registers::ImportLine*, LineResult>> corrections_;  ///< lines for report_corrections()
   std::map<std::string, facts::Audience> audiences_;                              ///< by party
   /// signed envelopes that are not sent yet, each with its party

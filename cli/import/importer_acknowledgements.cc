@@ -6,7 +6,7 @@
 #include "cli/import/importer.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/phase.h"
-#include "node/guidance/seals.h"
+#include "node/prepare/seals.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::cli {
@@ -84,7 +84,7 @@ Result<std::optional<Importer::Submission>> Importer::acknowledgement_before(con
   // No row states anything about the seals. Only a test file, which has expected results, plays the trader too.
   receipt.set_seals_intact(!line.expect.empty());
   TRY_ASSIGN(const auto version, completion_.rules_version(party));
-  guidance::mark_omitted_seals(acknowledgement, {}, version);
+  prepare::mark_omitted_seals(acknowledgement, {}, version);
   return Submission{ImportStep::kAcknowledgement, *trader, std::move(acknowledgement)};
 }
 

@@ -6,24 +6,24 @@
 
 #include "cli/import/importer.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/on_ledger.h"
-#include "node/guidance/rows/corrected_lines.h"
 #include "node/ledger/transaction.h"
+#include "node/prepare/on_ledger.h"
+#include "node/prepare/rows/corrected_lines.h"
 
 namespace kimberlite::cli {
 namespace {
 
 /// Returns a rejection if a correction has changed the entry that an earlier run made for the line. Such a line is not
 /// sent again, so no refusal would reveal that.
-std::optional<guidance::RowPlan> amended_since_sent(const StateReader& state, const std::string& party,
-                                                    const registers::ImportLine& line) {
-  const guidance::EarlierEvent earlier = guidance::find_on_ledger(state, *line.event, party, *line.filled_fields);
+std::optional<prepare::RowPlan> amended_since_sent(const StateReader& state, const std::string& party,
+                                                   const registers::ImportLine& line) {
+  const prepare::EarlierEvent earlier = prepare::find_on_ledger(state, *line.event, party, *line.filled_fields);
   if (earlier.remedy.empty()) return std::nullopt;
   const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(earlier.id);
   if (!certificate || certificate->last_correction().empty()) return std::nullopt;
   // The certificate has only the sums of a receipt and its supplements.
   if (line.event->has_receipt_confirm() && !certificate->supplements().empty()) return std::nullopt;
-  return guidance::RowPlan{guidance::RowPlan::Step::kReject, {Reason::WRONG_STATE, "", earlier.explain("")}};
+  return prepare::RowPlan{prepare::RowPlan::Step::kReject, {Reason::WRONG_STATE, "", earlier.explain("")}};
 }
 
 }  // namespace
@@ -33,11 +33,11 @@ Result<bool> Importer::skip_if_corrected(ActiveLine& active) {
   LineResult& result = active.result;
   if (line.expect == "refused") return false;
   TRY_ASSIGN(const bool is_concerned, completion_.read_stored(result.party, [&](const StateReader& state) {
-    return guidance::is_write_off_line(*line.event) || guidance::concerns_corrections(state, result.party, *line.event);
+    return prepare::is_write_off_line(*line.event) || prepare::concerns_corrections(state, result.party, *line.event);
   }));
   if (!is_concerned) return false;
   TRY_ASSIGN(const auto match, completion_.read_state(result.party, [&](const StateReader& state) {
-    if (guidance::is_write_off_line(*line.event))
+    if (prepare::is_write_off_line(*line.event))
       return write_offs_.match(state, {result.party, ledger_now()}, *line.event);
     auto found = corrected_.match(state, result.party, *line.event, *line.filled_fields);
     if (result.resumed && !found.is_on_ledger && !found.rejection)
@@ -72,7 +72,7 @@ Result<void> Importer::report_corrections() {
     const registers::ImportLine& line = *entry.first;
     LineResult& result = entry.second;
     TRY_ASSIGN(const auto unfinished, completion_.read_stored(result.party, [&](const StateReader& state) {
-      return guidance::unfinished_correction(state, ledger_now(), result.correction);
+      return prepare::unfinished_correction(state, ledger_now(), result.correction);
     }));
     if (unfinished) {
       result.advice.warnings.push_back({unfinished->why, unfinished->values, unfinished->cause.message.text()});

@@ -13,9 +13,9 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/verdicts/certificate_ids.h"
-#include "node/guidance/rows/cancelled_rows.h"
-#include "node/guidance/rows/paper_history.h"
-#include "node/guidance/rows/row_plan.h"
+#include "node/prepare/rows/cancelled_rows.h"
+#include "node/prepare/rows/paper_history.h"
+#include "node/prepare/rows/row_plan.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -26,13 +26,13 @@
 namespace kimberlite::cli {
 namespace {
 
-guidance::RowFacts facts_of(const registers::ImportLine& line) {
-  guidance::RowFacts facts;
+prepare::RowFacts facts_of(const registers::ImportLine& line) {
+  prepare::RowFacts facts;
   if (!line.stated.empty()) facts.stated.emplace().ParseFromString(line.stated);
   if (line.printed && line.printed->event)
-    facts.printed = guidance::PrintedRow{*line.printed->event, line.has_declared_weight};
+    facts.printed = prepare::PrintedRow{*line.printed->event, line.has_declared_weight};
   else if (line.printed)
-    facts.printed = guidance::PrintedRow{std::unexpected(line.printed->fault.value_or(Error()))};
+    facts.printed = prepare::PrintedRow{std::unexpected(line.printed->fault.value_or(Error()))};
   return facts;
 }
 
@@ -59,17 +59,17 @@ Result<bool> Importer::compare_with_history(ActiveLine& active) {
   const std::string& party = active.result.party;
   if (line.expect == "refused") return false;
   TRY_ASSIGN(active.has_paper_history, completion_.read_stored(party, [&](const StateReader& state) {
-    return guidance::end_of_paper_history(state, party, *line.event).has_value();
+    return prepare::end_of_paper_history(state, party, *line.event).has_value();
   }));
   if (!active.has_paper_history) return false;
   TRY_ASSIGN(const auto plan, completion_.read_state(party, [&](const StateReader& state) {
-    guidance::RowPlan planned = guidance::plan_row(state, ledger_now(), party, *line.event, facts_of(line));
+    prepare::RowPlan planned = prepare::plan_row(state, ledger_now(), party, *line.event, facts_of(line));
     undrawn_.mark(state, party, *line.event, planned);
     return planned;
   }));
   report_.history.add(line, party, plan);
-  using History = guidance::RowPlan::History;
-  return plan.step != guidance::RowPlan::Step::kSend &&
+  using History = prepare::RowPlan::History;
+  return plan.step != prepare::RowPlan::Step::kSend &&
          (plan.history == History::kMatching || plan.history == History::kDiffering);
 }
 
@@ -86,29 +86,29 @@ Result<void> Importer::start_attestation(ActiveLine active, const v1::Event& att
   return sign(std::move(active));
 }
 
-Result<guidance::RowPlan> Importer::plan_for(ActiveLine& active) {
+Result<prepare::RowPlan> Importer::plan_for(ActiveLine& active) {
   const registers::ImportLine& line = *active.line;
   LineResult& result = active.result;
   // A line with an expected result tests the rules, so only they judge its event.
   const bool compares_event =
-      line.expect.empty() && (guidance::states_unchecked_detail(*line.event) || guidance::lacks_sources(*line.event));
-  if (!line.printed && line.stated.empty() && !compares_event && !active.has_paper_history) return guidance::RowPlan();
-  guidance::RowFacts facts = facts_of(line);
+      line.expect.empty() && (prepare::states_unchecked_detail(*line.event) || prepare::lacks_sources(*line.event));
+  if (!line.printed && line.stated.empty() && !compares_event && !active.has_paper_history) return prepare::RowPlan();
+  prepare::RowFacts facts = facts_of(line);
   facts.has_made_record = result.has_recorded;
   TRY_ASSIGN(auto plan, completion_.read_state(result.party, [&](const StateReader& state) {
-    return guidance::plan_row(state, ledger_now(), result.party, *line.event, facts);
+    return prepare::plan_row(state, ledger_now(), result.party, *line.event, facts);
   }));
   for (const std::string& column : plan.comparison.uncompared)
     if (confidential_ && column == "usd")
-      result.is_price_unchecked = plan.history != guidance::RowPlan::History::kMatching;  // HistoryReport has those.
+      result.is_price_unchecked = plan.history != prepare::RowPlan::History::kMatching;  // HistoryReport has those.
     else
       ++report_.advice.uncompared[column];
   return plan;
 }
 
-void Importer::leave_out(ActiveLine& active, const guidance::RowPlan& plan) {
+void Importer::leave_out(ActiveLine& active, const prepare::RowPlan& plan) {
   LineResult& result = active.result;
-  result.outcome = plan.step == guidance::RowPlan::Step::kHold ? LineOutcome::kHeld : LineOutcome::kRefused;
+  result.outcome = plan.step == prepare::RowPlan::Step::kHold ? LineOutcome::kHeld : LineOutcome::kRefused;
   result.reason = reason_name(plan.cause.reason);
   result.field = json_field_path(plan.cause.field);
   result.message = plan.cause.message;
@@ -136,7 +136,7 @@ Result<void> Importer::resume_line(ActiveLine& active, const Verdict& verdict) {
 }
 
 Result<void> Importer::start_row(ActiveLine active) {
-  using Step = guidance::RowPlan::Step;
+  using Step = prepare::RowPlan::Step;
   LineResult& result = active.result;
   if (active.line->printed) {
     TRY_ASSIGN(result.subject, completion_.read_stored(result.party, [&](const StateReader& state) {
@@ -149,7 +149,7 @@ Result<void> Importer::start_row(ActiveLine active) {
     return {};
   }
   // The office stores the row's consignee under this number, and the printed one may fit several records.
-  if (plan.history == guidance::RowPlan::History::kMatching && active.line->event->has_certificate_issue())
+  if (plan.history == prepare::RowPlan::History::kMatching && active.line->event->has_certificate_issue())
     active.line->event->mutable_certificate_issue()->set_number(text_at(plan.values, "id"));
   if (plan.step == Step::kAttest) return start_attestation(std::move(active), plan.attestation);
   if (plan.step == Step::kSkip) {
@@ -190,7 +190,7 @@ Result<void> Importer::report_cancelled_rows(const registers::SheetReading& read
       return numbers;
     });
     auto found = completion_.read_state(party, [&](const StateReader& state) {
-      return guidance::cancelled_row_warning(state, {party, ledger_now()}, number);
+      return prepare::cancelled_row_warning(state, {party, ledger_now()}, number);
     });
     set_upcoming({});
     TRY_ASSIGN(const auto warning, std::move(found));

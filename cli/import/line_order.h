@@ -20,11 +20,6 @@ class Event;
 
 namespace cli {
 
-/// Returns the distinct certificate numbers, lot ids and other record ids in an event. Returns none if the event is not
-/// about a certificate, or can depend on records that it does not name. A recorded certificate counts under its printed
-/// number, because lines may name it either way, and the records of one number affect each other.
-std::vector<std::string> records_concerned(const v1::Event& event);
-
 class LineOrder {
  public:
   using Line = std::size_t;

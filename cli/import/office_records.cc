@@ -105,13 +105,13 @@ void add_office_lookups(const GlobalOptions& options, registers::ReadingOptions&
   if (reading.format != registers::ImportFormat::kSheet) return;
   const auto config = load_client_config(options);
   if (!config) return;
-  const guidance::RecordLister list = record_lister(*config, options.timeout_s * 1000);
-  reading.is_registered = [traders = std::make_shared<guidance::TraderDirectory>(list)](const std::string& pseudonym) {
+  const prepare::RecordLister list = record_lister(*config, options.timeout_s * 1000);
+  reading.is_registered = [traders = std::make_shared<prepare::TraderDirectory>(list)](const std::string& pseudonym) {
     return std::ranges::any_of(traders->all(), [&](const auto& entry) { return entry.second.contains(pseudonym); });
   };
   reading.is_unconnected =
       [list, codes = std::make_shared<std::optional<std::set<std::string>>>()](const std::string& participant) {
-        if (!*codes) *codes = guidance::unconnected_participants(list);
+        if (!*codes) *codes = prepare::unconnected_participants(list);
         return (*codes)->contains(participant);
       };
   if (reading.party.empty()) return;
@@ -159,7 +159,7 @@ NamesReport ImportedNames::store(const GlobalOptions& options, const registers::
   NamesReport report;
   if (!file.reading) return report;
   const auto config = load_client_config(options);
-  guidance::TraderDirectory traders(config ? record_lister(*config, options.timeout_s * 1000) : nullptr);
+  prepare::TraderDirectory traders(config ? record_lister(*config, options.timeout_s * 1000) : nullptr);
   // If several governments sign one file, each may learn only the names of its own traders.
   std::map<std::string, std::vector<std::string>> companies;
   for (const auto& [trader, details] : file.reading->companies) {

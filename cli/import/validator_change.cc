@@ -12,12 +12,12 @@ Result<std::optional<ValidatorChange>> predict_validator_change(const SignedByte
   const auto opened = open_envelope(envelope.bytes, chain_id);
   if (!opened) return std::nullopt;
   return RemoteState(read).read(
-      [&](const StateReader& state) { return guidance::validator_change_by(state, ledger_time, **opened); });
+      [&](const StateReader& state) { return prepare::validator_change_by(state, ledger_time, **opened); });
 }
 
 std::optional<std::string> quorum_warning(const ValidatorChange& change, const v1::GetStatusResponse& status) {
   const std::vector<std::string> offline(status.away().begin(), status.away().end());
-  const auto warning = guidance::quorum_warning(change, offline);
+  const auto warning = prepare::quorum_warning(change, offline);
   return warning ? std::optional(printable(warning->text)) : std::nullopt;
 }
 

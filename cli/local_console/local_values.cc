@@ -17,13 +17,13 @@
 #include "cli/nodes/value_reader.h"
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "node/facts/opening.h"
 #include "node/facts/verdicts/certificate_ids.h"
-#include "node/guidance/completion_request.h"
-#include "node/guidance/encryption.h"
-#include "node/guidance/opening.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
+#include "node/prepare/encryption.h"
+#include "node/prepare/request/completion_request.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/text/message_json.h"
@@ -57,7 +57,7 @@ Result<boost::json::object> read_both(RemoteState& first, RemoteState& second, c
 }
 
 bool is_confidential_state(const StateReader& state) {
-  return state.get(ledger::key_of<v1::NetworkRecord>()) && guidance::has_confidential_values(state);
+  return state.get(ledger::key_of<v1::NetworkRecord>()) && prepare::has_confidential_values(state);
 }
 
 bool is_named_trader(const ConsoleUser& user, const v1::CertificateRecord& certificate) {
@@ -66,12 +66,12 @@ bool is_named_trader(const ConsoleUser& user, const v1::CertificateRecord& certi
          (certificate.importer() == user.party && certificate.importer_trader() == user.holder);
 }
 
-guidance::TableLookup tables_at(const NodeAddress& node, std::int64_t timeout_ms = kAdvisoryQueryTimeoutMs) {
+prepare::TableLookup tables_at(const NodeAddress& node, std::int64_t timeout_ms = kAdvisoryQueryTimeoutMs) {
   return make_table_lookup({.default_node = node.name, .nodes = {node}, .submit = {}, .chain_id = {}}, timeout_ms);
 }
 
 /// Warnings can do without the tables, but allocations and write-offs cannot, so they wait longer for them.
-guidance::TableLookup completion_tables_at(const NodeAddress& node, std::int64_t timeout_ms) {
+prepare::TableLookup completion_tables_at(const NodeAddress& node, std::int64_t timeout_ms) {
   return [advisory = tables_at(node), required = tables_at(node, timeout_ms)](const std::string& query) {
     return query.starts_with("stock") || query.starts_with("supplements") || query.starts_with("write_offs")
                ? required(query)
@@ -79,18 +79,18 @@ guidance::TableLookup completion_tables_at(const NodeAddress& node, std::int64_t
   };
 }
 
-guidance::UsualLookup usual_figures_at(const std::optional<NodeAddress>& node) {
+prepare::UsualLookup usual_figures_at(const std::optional<NodeAddress>& node) {
   if (!node) return {};
   return [lookup = make_usual_figures_lookup(tables_at(*node))](const std::string& exporter) {
     return lookup(exporter).transform(
-        [](const auto& figures) { return guidance::Usual{figures.carat_cents, figures.weight_centicarats}; });
+        [](const auto& figures) { return prepare::Usual{figures.carat_cents, figures.weight_centicarats}; });
   };
 }
 
 /// Has a node assess the completed events, and dry-run them if the request asks for that. Copies its results into
 /// `response`. The events have no prices any more.
 Result<void> add_verdicts(const NodeAddress& node, const std::string& node_participant, std::int64_t timeout_ms,
-                          const guidance::CompletionRequest& request, boost::json::object& response) {
+                          const prepare::CompletionRequest& request, boost::json::object& response) {
   std::vector<boost::json::object*> entries;
   boost::json::array events;
   for (boost::json::value& entry : response.at("events").as_array()) {
@@ -141,17 +141,17 @@ Result<LocalValues::Session> LocalValues::session_of(const ConsoleUser& user) {
 }
 
 Result<boost::json::object> LocalValues::complete(const std::string& body) {
-  TRY_ASSIGN(const auto request, guidance::parse_completion_request(body));
+  TRY_ASSIGN(const auto request, prepare::parse_completion_request(body));
   TRY_ASSIGN(const auto user, keys_.user(request.key));
   TRY_ASSIGN(const auto session, session_of(user));
   TRY_ASSIGN(auto values, ValueReader::create(session.options, session.config, &genesis_));
   const std::int64_t timeout_ms = selector_.nodes().timeout_ms;
   const auto own = own_node(user).transform([&](std::size_t at) { return session.config.nodes[at]; });
   // A trader may not read all records that the rules read, so a node must assess and dry-run its events.
-  guidance::CompletionRequest local = request;
+  prepare::CompletionRequest local = request;
   if (user.is_restricted() && request.dry_run_key) {
     local.dry_run_key.reset();
-    for (const guidance::TypedEvent& one : local.events) TRY(one.event);
+    for (const prepare::TypedEvent& one : local.events) TRY(one.event);
   }
   return call_any_node(session.config, timeout_ms, [&](NodeClient& node) -> Result<boost::json::object> {
     TRY_ASSIGN(const auto status, node.status());
@@ -172,18 +172,18 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
         return fail(Reason::UNAVAILABLE, node.address().grpc,
                     "the node denies that this network keeps prices confidential, which contradicts genesis.json",
                     "Choose another node with --node.");
-      guidance::CompletionContext context{.state = state,
-                                          .status = status,
-                                          .genesis_time = TimeMs{genesis_.genesis->genesis_time_ms()},
-                                          .usual = usual_figures_at(user.is_restricted() ? std::nullopt : own),
-                                          .tables = completion_tables_at(node.address(), timeout_ms),
-                                          .open = values.opener(),
-                                          .proven_state = &verified,
-                                          .messages = office_audience(session.config, timeout_ms).messages};
+      prepare::CompletionContext context{.state = state,
+                                         .status = status,
+                                         .genesis_time = TimeMs{genesis_.genesis->genesis_time_ms()},
+                                         .usual = usual_figures_at(user.is_restricted() ? std::nullopt : own),
+                                         .tables = completion_tables_at(node.address(), timeout_ms),
+                                         .open = values.opener(),
+                                         .proven_state = &verified,
+                                         .messages = office_audience(session.config, timeout_ms).messages};
       context.list_records = record_lister(session.config, timeout_ms);
       if (user.is_restricted())
         context.may_open = [&](const v1::CertificateRecord& certificate) { return is_named_trader(user, certificate); };
-      return guidance::complete_events(context, local);
+      return prepare::complete_events(context, local);
     };
     TRY_ASSIGN(auto response, read_both(records, proven, answer));
     if (user.is_restricted()) TRY(add_verdicts(node.address(), status.participant(), timeout_ms, request, response));
@@ -195,7 +195,7 @@ Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const 
   TRY_ASSIGN(const auto session, session_of(user));
   TRY_ASSIGN(auto values, ValueReader::create(session.options, session.config, &genesis_));
   const std::string typed = parse_typed_id(number).number;
-  const bool is_correction = !user.is_restricted() && guidance::is_certificate_correction_id(number);
+  const bool is_correction = !user.is_restricted() && facts::is_certificate_correction_id(number);
   std::vector<v1::CorrectionRecord> corrections;
   const auto find = [&](const StateReader& state) -> std::optional<v1::CertificateRecord> {
     if (is_correction) {
@@ -206,7 +206,7 @@ Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const 
     }
     const std::vector<std::string> ids = facts::resolve_number(state, typed, user.party);
     auto found = ids.size() == 1 ? ledger::Transaction(state).find<v1::CertificateRecord>(ids.front()) : std::nullopt;
-    if (found && !user.is_restricted()) corrections = guidance::corrections_to_open(state, *found);
+    if (found && !user.is_restricted()) corrections = facts::corrections_to_open(state, *found);
     return found;
   };
   std::optional<v1::CertificateRecord> certificate;
@@ -222,7 +222,7 @@ Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const 
     std::ranges::for_each(corrections, add_accesses);
     add_accesses(*certificate);
     if (accesses.contains(ValueAccess::kOpens) || accesses.contains(ValueAccess::kDoesNotOpen))
-      return guidance::opening_to_json(*certificate, values.opener(), corrections);
+      return facts::opening_to_json(*certificate, values.opener(), corrections);
     if (accesses.contains(ValueAccess::kNodeUnavailable))
       return fail(Reason::UNAVAILABLE, "node",
                   "your government's node does not respond, and only that node can decrypt this value",

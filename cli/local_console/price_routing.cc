@@ -10,8 +10,8 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/completion_request.h"
-#include "node/guidance/corrections/review.h"
+#include "node/prepare/corrections/review.h"
+#include "node/prepare/request/completion_request.h"
 #include "proto/base/encoding.h"
 #include "proto/base/json_object.h"
 #include "proto/confidential/prices.h"
@@ -48,11 +48,11 @@ Result<void> check_signed_envelopes(std::string_view body) {
 
 /// Returns true unless the request is valid, and none of its events can have or show a price or the text of a review.
 bool needs_local_completion(std::string_view body) {
-  const auto request = guidance::parse_completion_request(std::string(body));
-  return !request || std::ranges::any_of(request->events, [](const guidance::TypedEvent& one) {
+  const auto request = prepare::parse_completion_request(std::string(body));
+  return !request || std::ranges::any_of(request->events, [](const prepare::TypedEvent& one) {
     const EventKind* kind = one.event ? event_kind_named(event_name(*one.event)) : nullptr;
     return kind == nullptr || !kind->price_fields.empty() || kind->name.starts_with("review.") ||
-           guidance::involves_correction(*one.event);
+           prepare::involves_correction(*one.event);
   });
 }
 

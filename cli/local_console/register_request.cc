@@ -20,7 +20,7 @@ std::string with_known_traders(const std::string& body, GlobalOptions options, c
   options.read_as = user->key_name();
   options.timeout_s = std::min(options.timeout_s, kOwnRequestTimeoutSeconds);
   if (const auto config = load_client_config(options))
-    guidance::add_traders_to_request(record_lister(*config, options.timeout_s * 1000), *header);
+    prepare::add_traders_to_request(record_lister(*config, options.timeout_s * 1000), *header);
   if (!user->is_restricted())
     if (auto office = OfficeClient::connect(options, user->party))
       if (const auto names = office->company_names()) (*header)["companies"] = boost::json::value_from(*names);

@@ -8,20 +8,20 @@
 
 namespace kimberlite::cli {
 
-guidance::TableLookup make_table_lookup(const ClientConfig& config, std::int64_t timeout_ms) {
+prepare::TableLookup make_table_lookup(const ClientConfig& config, std::int64_t timeout_ms) {
   const NodeAddress node = config.default_first().front();
   const auto http = std::make_shared<std::optional<HttpGet>>();
   // The certificate that a command repeats may have been issued a moment ago.
   if (!node.http.empty()) http->emplace(node.http, timeout_ms, node.access_key, node.tls).wait_for_tables();
-  return [node, http, timeout_ms](const std::string& query) -> std::optional<guidance::TableResponse> {
+  return [node, http, timeout_ms](const std::string& query) -> std::optional<prepare::TableResponse> {
     if (!*http) return std::nullopt;
     auto body = call_unless_silent(node, {NodePort::kHttp, timeout_ms}, [&] { return (*http)->get("/v1/" + query); });
-    if (body) return guidance::TableResponse{*std::move(body), !(*http)->stale_reason().empty()};
+    if (body) return prepare::TableResponse{*std::move(body), !(*http)->stale_reason().empty()};
     return std::nullopt;
   };
 }
 
-UsualFiguresLookup make_usual_figures_lookup(guidance::TableLookup lookup) {
+UsualFiguresLookup make_usual_figures_lookup(prepare::TableLookup lookup) {
   return [read = std::move(lookup)](const std::string& exporter) -> std::optional<tables::UsualFigures> {
     const auto response = read(tables::to_target(tables::usual_query(exporter)));
     if (!response) return std::nullopt;

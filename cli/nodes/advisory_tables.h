@@ -8,7 +8,7 @@
 #include <string>
 
 #include "cli/home/home.h"
-#include "node/guidance/warnings/repeat_finder.h"
+#include "node/prepare/warnings/repeat_finder.h"
 #include "node/tables/typical_figures.h"
 
 namespace kimberlite::cli {
@@ -18,10 +18,10 @@ inline constexpr std::int64_t kAdvisoryQueryTimeoutMs = 2'000;
 
 /// Returns a lookup whose copies share one connection. A node that has just failed to respond is not queried.
 /// An allocation cannot go on without the result, so it passes the user's timeout.
-guidance::TableLookup make_table_lookup(const ClientConfig& config, std::int64_t timeout_ms = kAdvisoryQueryTimeoutMs);
+prepare::TableLookup make_table_lookup(const ClientConfig& config, std::int64_t timeout_ms = kAdvisoryQueryTimeoutMs);
 
 /// Returns an exporter's typical figures, or nullopt if they are unavailable.
 using UsualFiguresLookup = std::function<std::optional<tables::UsualFigures>(const std::string& exporter)>;
-UsualFiguresLookup make_usual_figures_lookup(guidance::TableLookup lookup);
+UsualFiguresLookup make_usual_figures_lookup(prepare::TableLookup lookup);
 
 }  // namespace kimberlite::cli

@@ -31,8 +31,8 @@ Result<void> for_each_record(const ClientConfig& config, std::int64_t timeout_ms
   });
 }
 
-guidance::RecordLister record_lister(const ClientConfig& config, std::int64_t timeout_ms) {
-  return [config, timeout_ms](const std::string& prefix, const guidance::RecordVisitor& visit) {
+prepare::RecordLister record_lister(const ClientConfig& config, std::int64_t timeout_ms) {
+  return [config, timeout_ms](const std::string& prefix, const prepare::RecordVisitor& visit) {
     return for_each_record(config, timeout_ms, prefix,
                            [&](const std::string&, const std::string& value) { return visit(value); });
   };

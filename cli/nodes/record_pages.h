@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "node/guidance/warnings/trader_directory.h"
+#include "node/prepare/warnings/trader_directory.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {
@@ -21,6 +21,6 @@ Result<void> for_each_record(const ClientConfig& config, std::int64_t timeout_ms
                              std::uint64_t expected = 0);
 
 /// Returns a function that calls for_each_record() with a copy of `config`.
-guidance::RecordLister record_lister(const ClientConfig& config, std::int64_t timeout_ms);
+prepare::RecordLister record_lister(const ClientConfig& config, std::int64_t timeout_ms);
 
 }  // namespace kimberlite::cli

@@ -1,5 +1,5 @@
 // A StateReader that fetches records from nodes on demand and caches them, so that the ledger's rules and the helpers
-// in node/guidance/ can run on the client. Certificates tend to be read in consecutive order. After several reads from
+// in node/prepare/ can run on the client. Certificates tend to be read in consecutive order. After several reads from
 // one block of 1,000 numbers (a series), it prefetches the whole series. The same holds for the incidents and
 // recordings of those numbers. Not thread-safe.
 #pragma once

@@ -17,7 +17,7 @@
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/http_get.h"
 #include "kimberlite/v1/corrections.pb.h"
-#include "node/guidance/opening.h"
+#include "node/facts/opening.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
 #include "proto/text/message_json.h"
@@ -189,7 +189,7 @@ ValueAccess ValueReader::seek(const std::string& party, const std::string& numbe
     else if (!open_locally(*value))
       missing.push_back(value);
   if (missing.empty()) return ValueAccess::kOpens;
-  if (config_.nodes.empty() || (!is_certificate_id(number) && !guidance::is_certificate_correction_id(number)))
+  if (config_.nodes.empty() || (!is_certificate_id(number) && !facts::is_certificate_correction_id(number)))
     return ValueAccess::kConfidential;
   if (!source.node) return ValueAccess::kNodeUnavailable;
   const auto body = call_unless_silent(source.address, {NodePort::kHttp, options_.timeout_s * 1000},

@@ -9,7 +9,7 @@ set(computing_targets
 # These targets mostly put messages together, and leave the heavy work to libraries and the targets above.
 set(coordinating_targets
   kimberlite_access kimberlite_api kimberlite_cli kimberlite_commands kimberlite_facts kimberlite_guidance kimberlite_net
-  kimberlite_office kimberlite_registers kimberlite_runtime kimberlite_tables kimberlited)
+  kimberlite_prepare kimberlite_office kimberlite_registers kimberlite_runtime kimberlite_tables kimberlited)
 # These are optimized as little, but use no precompiled header.
 set(supporting_targets kimberlite_boost kimberlite_console kimberlite_rpc kimberlite_schema)
 

@@ -13,13 +13,13 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "node/facts/rules_view.h"
-#include "node/guidance/completion.h"
-#include "node/guidance/corrections/review.h"
-#include "node/guidance/empty_field.h"
-#include "node/guidance/encryption.h"
 #include "node/guidance/placeholders.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/state_key.h"
+#include "node/prepare/completion.h"
+#include "node/prepare/corrections/review.h"
+#include "node/prepare/empty_field.h"
+#include "node/prepare/encryption.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/prices.h"
 #include "proto/messages/envelope.h"
@@ -54,7 +54,7 @@ std::vector<std::string> missing_fields(const EventContent& event, bool is_confi
     const v1::FieldOption& option = field_option(field);
     if (is_confidential && option.price() && event.kind->encrypted_value_field == nullptr) continue;
     const bool wanted = option.asked() || (option.form() != v1::FieldOption::ANY && !option.optional());
-    if (wanted && is_empty(*event.message, field)) names.push_back(json_name(field));
+    if (wanted && prepare::is_empty(*event.message, field)) names.push_back(json_name(field));
   }
   return names;
 }
@@ -71,7 +71,7 @@ class ActionFinder {
         key_(key),
         signer_(std::move(signer)),
         now_(ledger::ledger_time(state, place.time_ms)),
-        is_confidential_(has_confidential_values(state)) {}
+        is_confidential_(prepare::has_confidential_values(state)) {}
 
   /// Returns the action for `event`, or nullopt if the rules would reject the event whatever the signer fills in.
   [[nodiscard]] std::optional<Action> action_for(const EventKind& event, const json::object& in_key) const {
@@ -80,12 +80,12 @@ class ActionFinder {
     const auto begun = event_from_json(typed);
     if (!begun) return std::nullopt;
     // corrections/offers.h offers these.
-    if (involves_correction(*begun) && !answers_correction(event.name) &&
-        (is_correct_event(event.name) || facts::is_in_force(state_, RulesFeature::kCorrections)))
+    if (prepare::involves_correction(*begun) && !prepare::answers_correction(event.name) &&
+        (prepare::is_correct_event(event.name) || facts::is_in_force(state_, RulesFeature::kCorrections)))
       return std::nullopt;
     // The office has no party, because the record's key already has the id, which completion must not replace.
     const v1::Event completed =
-        complete(revealed_, now_, {.holder = signer_.holder(), .day = day_of(now_)}, *begun, typed).event;
+        prepare::complete(revealed_, now_, {.holder = signer_.holder(), .day = day_of(now_)}, *begun, typed).event;
     const auto content = open_event(completed);
     if (!content || !could_be_accepted(*content, in_key)) return std::nullopt;
     Action action{&event, event_to_json(completed), missing_fields(*content, is_confidential_)};

@@ -10,9 +10,9 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
-#include "node/guidance/empty_field.h"
-#include "node/guidance/encryption.h"
 #include "node/ledger/transaction.h"
+#include "node/prepare/empty_field.h"
+#include "node/prepare/encryption.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/prices.h"
 #include "proto/crypto/digest.h"
@@ -108,7 +108,8 @@ void fill_with_placeholders(Message& message, TimeMs now) {
     const bool plain_text = option.form() == Form::ANY && field.cpp_type() == FieldDescriptor::CPPTYPE_STRING;
     // A review's comment is optional only in the schema. The rules require it or its digest.
     const bool asked_text = option.form() == Form::SET && option.asked();
-    if (is_empty(message, field) && (plain_text || asked_text || (option.form() != Form::ANY && !option.optional())))
+    if (prepare::is_empty(message, field) &&
+        (plain_text || asked_text || (option.form() != Form::ANY && !option.optional())))
       set_placeholder(message, field, now);
   }
 }
@@ -128,7 +129,7 @@ v1::Event with_confidential_placeholders(const StateReader& state, TimeMs now, c
   set_smallest_prices(kind, message);
   const std::string chain_id(Digest::kSize, '\1');
   const auto opens_nothing = [](const v1::ConfidentialValue&) { return std::optional<OpenedValue>(); };
-  auto encrypted = encrypt_prices({state, now, chain_id, party, opens_nothing}, make_event(message));
+  auto encrypted = prepare::encrypt_prices({state, now, chain_id, party, opens_nothing}, make_event(message));
   if (!encrypted) return without_prices;
   return std::move(encrypted->event);
 }

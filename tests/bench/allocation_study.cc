@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "node/guidance/stock/allocator.h"
 #include "node/ledger/state_key.h"
+#include "node/prepare/stock/allocator.h"
 #include "node/tables/connection_pool.h"
 #include "node/tables/ledger_tables.h"
 #include "node/tables/row_filter.h"
@@ -84,11 +84,11 @@ bool study_allocation(const AllocationStudy& study, ReportText& text) {
   state->insert(world.state().records().begin(), world.state().records().end());
   const auto store = value_or_throw(storage::Store::open({folder.path() / "store", Digest(), *state}));
   tables::ConnectionPool pool;
-  const auto lookup = [&](const std::string& target) -> std::optional<guidance::TableResponse> {
+  const auto lookup = [&](const std::string& target) -> std::optional<prepare::TableResponse> {
     const access::Reader reader{access::AccessScope::kEverything};
     const auto database = value_or_throw(pool.borrow(file, {}, reader));
     auto rows = value_or_throw(tables::open_rows_as(*database, reader, value_or_throw(tables::parse_query(target))));
-    return guidance::TableResponse{tables::to_json(value_or_throw(rows.page()))};
+    return prepare::TableResponse{tables::to_json(value_or_throw(rows.page()))};
   };
   text.line("\nOne participant has %zu open lots, and the exporting trader imported 99%% of them.", study.lots);
   text.line("Each case runs %zu times, without a socket, on cached files. The target for the median is %.0f ms.",
@@ -106,7 +106,7 @@ bool study_allocation(const AllocationStudy& study, ReportText& text) {
                           {"origins", each.origins},
                           {"exporter_trader", "IN-TRADER-01"}});
       const auto begin = std::chrono::steady_clock::now();
-      const auto result = guidance::Allocator(lookup).allocate(*store->snapshot(), {"IN", world.now()}, event);
+      const auto result = prepare::Allocator(lookup).allocate(*store->snapshot(), {"IN", world.now()}, event);
       times.push_back(std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - begin).count());
       require(
           result && (each.is_covered ? event.certificate_issue().sources_size() == each.lots : result->shortfall > 0),

@@ -13,10 +13,10 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/guidance/encryption.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/rules_version/rules_version.h"
+#include "node/prepare/encryption.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/messages/envelope.h"
@@ -143,7 +143,7 @@ VersionWorkload workload_of(std::uint32_t version, std::int32_t daily_kilobytes,
   const Keyring keyring = test::keyring_of({"BW"}, document.chain_id);
   const auto add = [&](const test::Signer& signer, const v1::Event& event) {
     const auto encrypted =
-        guidance::encrypt_prices({state, kNow, document.chain_id.view(), signer.party, keyring.opener()}, event);
+        prepare::encrypt_prices({state, kNow, document.chain_id.view(), signer.party, keyring.opener()}, event);
     workload.envelopes.push_back(envelope_of(document.chain_id, signer, {encrypted.value().event}));
     state.apply(ledger::apply_envelope(state, {kNow, Epoch{1}}, *workload.envelopes.back()).value().changes);
   };

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "cli/home/viewing_keys.h"
-#include "node/guidance/encryption.h"
+#include "node/prepare/encryption.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/keyring.h"
 #include "proto/state/state_reader.h"
@@ -90,9 +90,9 @@ class SingleEventTrade {
   }
 
   [[nodiscard]] v1::Event encrypted(const std::string& party, const v1::Event& event) const {
-    const guidance::EncryptionContext context{state_, now(), network_.genesis().chain_id.view(), party,
-                                              keyring_.opener()};
-    return value_or_throw(guidance::encrypt_prices(context, event)).event;
+    const prepare::EncryptionContext context{state_, now(), network_.genesis().chain_id.view(), party,
+                                             keyring_.opener()};
+    return value_or_throw(prepare::encrypt_prices(context, event)).event;
   }
 
   void submit(const cli::Signer& signer, const v1::Event& event) {

@@ -77,7 +77,7 @@ kimberlite_script_test(submitting/confidential confidential_import)
 # The agreement test must notice a client whose reviews ignore one kind of concern.
 add_executable(kimberlite_ignoring_parcels $<TARGET_OBJECTS:kimberlite>)
 target_link_libraries(kimberlite_ignoring_parcels PRIVATE kimberlite_warnings kimberlite_cli)
-kimberlite_break(kimberlite_ignoring_parcels kimberlite_guidance node/guidance/advice.cc "  return concerns;"
+kimberlite_break(kimberlite_ignoring_parcels kimberlite_prepare node/prepare/advice.cc "  return concerns;"
   "std::erase_if(concerns.list, [](const auto& one) { return one.code() == \"importer_parcels\"; }); return concerns;")
 
 # Generates proofs with the C++ verifier's verdicts, for comparison with the web console's verifier.

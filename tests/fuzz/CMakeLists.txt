@@ -4,7 +4,7 @@ set(KIMBERLITE_FUZZ_SECONDS 10 CACHE STRING "How long ctest runs each fuzz targe
 
 # Instrument the libraries under test, because coverage guides the fuzzer only in instrumented code. The
 # linter's build has no sanitizer and runs nothing, and there the flag would invalidate the precompiled header.
-foreach(library kimberlite_schema kimberlite_proto kimberlite_consensus kimberlite_storage kimberlite_ledger kimberlite_guidance kimberlite_net
+foreach(library kimberlite_schema kimberlite_proto kimberlite_consensus kimberlite_storage kimberlite_ledger kimberlite_prepare kimberlite_guidance kimberlite_net
         kimberlite_facts kimberlite_custody kimberlite_office kimberlite_registers kimberlite_runtime kimberlite_api kimberlite_cli)
   if(TARGET ${library} AND KIMBERLITE_SANITIZE)
     target_compile_options(${library} PRIVATE -fsanitize=fuzzer-no-link)
@@ -25,7 +25,7 @@ foreach(source IN LISTS fuzz_sources)
   add_executable(${target} ${source})
   target_link_options(${target} PRIVATE -fsanitize=fuzzer)
   target_link_libraries(${target} PRIVATE kimberlite_warnings kimberlite_fuzz_samples)
-  foreach(room storage node/custody node/facts node/guidance node/office node/registers node/net node/runtime node/api cli)
+  foreach(room storage node/custody node/facts node/prepare node/guidance node/office node/registers node/net node/runtime node/api cli)
     file(STRINGS "${source}" uses_room REGEX "#include \"${room}/")
     if(uses_room)
       get_filename_component(library "${room}" NAME)

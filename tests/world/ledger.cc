@@ -8,12 +8,12 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/motions.pb.h"
-#include "node/guidance/encryption.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
+#include "node/prepare/encryption.h"
 #include "proto/base/civil_time.h"
 #include "proto/crypto/digest.h"
 #include "proto/messages/event.h"
@@ -191,7 +191,7 @@ Outcome World::submit_until(const Signer& signer, const std::vector<v1::Event>& 
       return keyring_of({signer.party}, chain_id).open(value);
     };
     for (v1::Event& event : *envelope->mutable_events()) {
-      const auto encrypted = guidance::encrypt_prices({state_, now(), chain_id.view(), signer.party, open}, event);
+      const auto encrypted = prepare::encrypt_prices({state_, now(), chain_id.view(), signer.party, open}, event);
       if (!encrypted)
         return {
             ledger::Refusal{encrypted.error().reason, 0, encrypted.error().field, encrypted.error().message.text()}};

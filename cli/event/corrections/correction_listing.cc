@@ -24,10 +24,10 @@
 #include "kimberlite/v1/stock.pb.h"
 #include "node/facts/rules_view.h"
 #include "node/facts/state_view.h"
-#include "node/guidance/completion_request.h"
-#include "node/guidance/corrections/offers.h"
+#include "node/guidance/correction_offers.h"
 #include "node/ledger/corrections/signatures.h"
 #include "node/ledger/state_key.h"
+#include "node/prepare/request/completion_request.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
 #include "proto/text/help_format.h"
@@ -37,7 +37,7 @@ namespace kimberlite::cli {
 namespace {
 
 namespace json = boost::json;
-using CorrectionUse = std::function<Result<void>(const guidance::CorrectionReader&, const v1::GetStatusResponse&)>;
+using CorrectionUse = std::function<Result<void>(const prepare::CorrectionReader&, const v1::GetStatusResponse&)>;
 
 Result<void> read_corrections(const Context& context, const ClientConfig& config, const CorrectionUse& use) {
   TRY_ASSIGN(const auto status, recent_status_of_any_node(config, context.timeout_ms()));
@@ -135,13 +135,13 @@ void print_offers(std::ostream& out, const std::string& party, const guidance::C
     out << "  " << correction_title(blocked.kind, blocked.undoes) << ": " << printable(why_blocked(blocked)) << '\n';
 }
 
-void print_correction_listing(const Context& context, const guidance::CorrectionReader& reader,
+void print_correction_listing(const Context& context, const prepare::CorrectionReader& reader,
                               const ledger::BlockInfo& block, const CorrectionKeys& keys, const std::string& record) {
   facts::RulesView rules(reader.state, reader.ledger_time);
   std::set<std::string> sides;
   for (const char* event : {"correct.certificate", "correct.trader", "correct.undo"})
     if (const auto proposer = guidance::proposer_of(rules.context(), event, record)) sides.insert(proposer->party);
-  guidance::CorrectionHistory history = reader.history_of(record).value_or(guidance::CorrectionHistory());
+  prepare::CorrectionHistory history = reader.history_of(record).value_or(prepare::CorrectionHistory());
   if (!context.options.json) context.out << "Corrections of " << printable(record) << '\n';
   json::object parties;
   for (const std::string& party : sides) {
@@ -150,7 +150,7 @@ void print_correction_listing(const Context& context, const guidance::Correction
     if (!context.options.json) print_offers(context.out, party, found);
   }
   if (context.options.json) {
-    json::object response = guidance::corrections_to_json(history);
+    json::object response = prepare::corrections_to_json(history);
     response["record"] = record;
     response["parties"] = std::move(parties);
     context.out << response << '\n';
@@ -173,7 +173,7 @@ Result<void> list_corrections(const Context& context, const std::string& typed, 
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   const Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   const std::string padded = padded_if_recorded(config, context.timeout_ms(), typed);
-  const auto list = [&](const guidance::CorrectionReader& reader, const v1::GetStatusResponse& status) -> Result<void> {
+  const auto list = [&](const prepare::CorrectionReader& reader, const v1::GetStatusResponse& status) -> Result<void> {
     if (!has_feature(status.rules(), RulesFeature::kCorrections))
       return fail(Reason::BAD_REQUEST, "arguments", remedies_without_corrections(status.rules()));
     const CorrectionKeys keys{reader.state, reader.ledger_time, wallet, party, office};
@@ -181,25 +181,25 @@ Result<void> list_corrections(const Context& context, const std::string& typed, 
     auto found = record_to_correct(keys, typed);
     if (!found && padded != typed) found = record_to_correct(keys, padded);
     TRY_ASSIGN(const std::string record, std::move(found));
-    print_correction_listing(context, reader, guidance::LedgerStatus(status).block, keys, record);
+    print_correction_listing(context, reader, prepare::LedgerStatus(status).block, keys, record);
     return {};
   };
   return read_corrections(context, config, list);
 }
 
-Result<std::optional<guidance::CorrectionHistory>> fetch_corrections(const Context& context, const ClientConfig& config,
-                                                                     const std::string& key,
-                                                                     const google::protobuf::Message& record) {
+Result<std::optional<prepare::CorrectionHistory>> fetch_corrections(const Context& context, const ClientConfig& config,
+                                                                    const std::string& key,
+                                                                    const google::protobuf::Message& record) {
   const json::object fields = message_to_json(record);
   if (!fields.contains("proposals") && !fields.contains("last_correction") &&
       record.GetDescriptor() != v1::CorrectionRecord::descriptor())
     return std::nullopt;
-  guidance::CorrectionHistory history;
-  const auto fetch = [&](const guidance::CorrectionReader& reader, const v1::GetStatusResponse&) -> Result<void> {
+  prepare::CorrectionHistory history;
+  const auto fetch = [&](const prepare::CorrectionReader& reader, const v1::GetStatusResponse&) -> Result<void> {
     const std::string kind = ledger::key_of<v1::CorrectionRecord>();
     const auto one = key.starts_with(kind) ? reader.find(key.substr(kind.size())) : std::nullopt;
     if (!one)
-      history = reader.history_of(key).value_or(guidance::CorrectionHistory());
+      history = reader.history_of(key).value_or(prepare::CorrectionHistory());
     else if (one->state() == v1::CORRECTION_STATE_PENDING)
       history.pending.push_back(*one);
     else if (one->state() == v1::CORRECTION_STATE_APPLIED)

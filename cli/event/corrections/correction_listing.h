@@ -6,7 +6,7 @@
 
 #include "cli/home/home.h"
 #include "cli/terminal/context.h"
-#include "node/guidance/corrections/review.h"
+#include "node/prepare/corrections/review.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {
@@ -20,8 +20,8 @@ Result<void> list_corrections(const Context& context, const std::string& typed, 
 /// Returns the corrections of the record with this state key, with the prices that the reader can open. For the key of
 /// a correction, the result has only that one. Returns nullopt if none was ever proposed. Fails with the errors of the
 /// nodes.
-Result<std::optional<guidance::CorrectionHistory>> fetch_corrections(const Context& context, const ClientConfig& config,
-                                                                     const std::string& key,
-                                                                     const google::protobuf::Message& record);
+Result<std::optional<prepare::CorrectionHistory>> fetch_corrections(const Context& context, const ClientConfig& config,
+                                                                    const std::string& key,
+                                                                    const google::protobuf::Message& record);
 
 }  // namespace kimberlite::cli

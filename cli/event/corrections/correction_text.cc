@@ -84,7 +84,7 @@ std::string correction_status(const v1::CorrectionRecord& correction) {
                                            : "the motion " + one.motion());
   std::string text = absl::StrCat(correction.id(), " took effect on ", date_at(correction.ended_ms()), ", signed by ",
                                   absl::StrJoin(signers, " and "), ".");
-  if (guidance::outdates_print(correction))
+  if (prepare::outdates_print(correction))
     absl::StrAppend(&text, " Copies printed before revision ", correction.after().certificate().revision(),
                     " are out of date.");
   return printable(text);
@@ -96,13 +96,13 @@ std::string correction_forecast(const v1::CorrectionRecord& correction) {
                          ? "The correction takes effect with your signature."
                          : "The correction will be pending until it also has the signature of " +
                                ledger::describe_missing_signatures(correction) + ".";
-  if (guidance::outdates_print(correction))
+  if (prepare::outdates_print(correction))
     absl::StrAppend(&text, " The exporter must then print revision ", correction.after().certificate().revision(),
                     " in the web console.");
   return printable(text);
 }
 
-void print_corrections(std::ostream& out, const guidance::CorrectionHistory& history) {
+void print_corrections(std::ostream& out, const prepare::CorrectionHistory& history) {
   const auto print = [&](const v1::CorrectionRecord& correction) {
     out << '\n';
     print_correction(out, correction);

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "kimberlite/v1/corrections.pb.h"
-#include "node/guidance/corrections/review.h"
+#include "node/prepare/corrections/review.h"
 #include "proto/base/explanation.h"
 
 namespace kimberlite::cli {
@@ -18,7 +18,7 @@ std::string correction_status(const v1::CorrectionRecord& correction);
 /// Returns what signing would do, for the result of a dry run.
 std::string correction_forecast(const v1::CorrectionRecord& correction);
 /// Prints each correction with its status after an empty line.
-void print_corrections(std::ostream& out, const guidance::CorrectionHistory& history);
+void print_corrections(std::ostream& out, const prepare::CorrectionHistory& history);
 
 /// Returns the commands that correct a mistake under a rules version without corrections.
 Explanation remedies_without_corrections(std::uint32_t rules_version);

@@ -41,8 +41,8 @@ std::string write_off_command(const boost::json::object& row) {
 
 }  // namespace
 
-void HistoryReport::add(const registers::ImportLine& line, const std::string& party, const guidance::RowPlan& plan) {
-  using History = guidance::RowPlan::History;
+void HistoryReport::add(const registers::ImportLine& line, const std::string& party, const prepare::RowPlan& plan) {
+  using History = prepare::RowPlan::History;
   if (plan.values.contains("opening_lots"))
     undrawn_.emplace(text_at(plan.values, "issue_date"), plan.values)->second["party"] = party;
   // The row that issues a certificate already counts for its shipment.
@@ -59,7 +59,7 @@ void HistoryReport::add(const registers::ImportLine& line, const std::string& pa
   if (plan.history == History::kMatching && plan.comparison.uncompared.contains("usd")) ++unchecked_prices_;
 }
 
-void HistoryReport::find_missing(const guidance::TableLookup& tables) {
+void HistoryReport::find_missing(const prepare::TableLookup& tables) {
   is_ledger_listed_ =
       tables && std::ranges::all_of(flows_, [&](const auto& flow) {
         return read_missing(tables, absl::StrCat("before_connecting?participant=", flow.first, "&flow=", flow.second,
@@ -67,7 +67,7 @@ void HistoryReport::find_missing(const guidance::TableLookup& tables) {
       });
 }
 
-bool HistoryReport::read_missing(const guidance::TableLookup& tables, std::string query) {
+bool HistoryReport::read_missing(const prepare::TableLookup& tables, std::string query) {
   for (int page = 0; page < kHistoryPagesMax; ++page) {
     const auto response = tables(query);
     if (!response || response->is_stale) return false;

@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
-#include "node/guidance/rows/row_plan.h"
-#include "node/guidance/warnings/repeat_finder.h"
+#include "node/prepare/rows/row_plan.h"
+#include "node/prepare/warnings/repeat_finder.h"
 #include "node/registers/import_line.h"
 
 namespace kimberlite::cli {
@@ -20,12 +20,12 @@ namespace kimberlite::cli {
 class HistoryReport {
  public:
   /// Counts a line that `party` signs. Call it once for each line. REQUIRES: the line has an event.
-  void add(const registers::ImportLine& line, const std::string& party, const guidance::RowPlan& plan);
+  void add(const registers::ImportLine& line, const std::string& party, const prepare::RowPlan& plan);
   /// Notes the certificate number of a line that is faulty or not selected, so that it does not count as missing.
   void add_uncompared(const std::string& number) { in_file_.insert(number); }
   void add_attestation() { ++attested_; }
   /// Looks up the unsettled entries that no line stands for. If `tables` is empty or fails, the report says so.
-  void find_missing(const guidance::TableLookup& tables);
+  void find_missing(const prepare::TableLookup& tables);
 
   /// Returns true if no line dates from before the connection. The next two methods then do nothing.
   [[nodiscard]] bool empty() const { return flows_.empty() && undrawn_.empty(); }
@@ -35,7 +35,7 @@ class HistoryReport {
 
  private:
   /// Returns false if entries may be missing.
-  bool read_missing(const guidance::TableLookup& tables, std::string query);
+  bool read_missing(const prepare::TableLookup& tables, std::string query);
   void print_undrawn(std::ostream& out) const;
 
   std::uint64_t matching_ = 0;
@@ -48,7 +48,7 @@ class HistoryReport {
   std::set<std::string> in_file_;                        ///< ids, and the printed numbers of uncompared lines
   std::set<std::pair<std::string, std::string>> flows_;  ///< each party, with "export" or "import"
   std::vector<boost::json::object> only_on_ledger_;      ///< rows of the view `before_connecting`
-  /// The values from guidance::UndrawnExports with the "party", by issue date, newest first. At most one for each line.
+  /// The values from prepare::UndrawnExports with the "party", by issue date, newest first. At most one for each line.
   std::multimap<std::string, boost::json::object, std::greater<>> undrawn_;
   bool issues_ = false;  ///< true if an export is only in the file
   bool is_ledger_listed_ = false;

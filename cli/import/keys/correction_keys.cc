@@ -9,10 +9,10 @@
 #include <utility>
 
 #include "node/facts/rules_view.h"
-#include "node/guidance/corrections/offers.h"
-#include "node/guidance/corrections/review.h"
+#include "node/guidance/correction_offers.h"
 #include "node/ledger/corrections/signatures.h"
 #include "node/ledger/membership/signing_key.h"
+#include "node/prepare/corrections/review.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 
@@ -103,7 +103,7 @@ Result<v1::KeyRecord> CorrectionKeys::choose(const v1::Event& event) const {
   const std::string record = required_record_key(content);
   facts::RulesView view(state, ledger_time);
   const ledger::Context& rules = view.context();
-  if (guidance::answers_correction(content.kind->name)) {
+  if (prepare::answers_correction(content.kind->name)) {
     if (const auto correction = rules.transaction.load<v1::CorrectionRecord>(record))
       return answering_key(*this, content.kind->name, *correction);
     return fail(Reason::NOT_FOUND, record, "the ledger has no such correction",

@@ -11,7 +11,7 @@
 
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/guidance/warnings/warnings.h"
+#include "node/prepare/warnings/warnings.h"
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/compound_headings.h"
 #include "proto/base/civil_time.h"
@@ -37,12 +37,12 @@ void print_register_warnings(const std::vector<registers::ImportLine>& lines, st
   std::vector<const v1::Event*> events;
   for (const auto& line : lines)
     if (line.event) events.push_back(line.event.get());
-  const guidance::Usual usual = guidance::usual_among(events);
+  const prepare::Usual usual = prepare::usual_among(events);
   std::size_t warning_count = 0;
   for (const auto& line : lines) {
     if (!line.event) continue;
     for (const auto& warning :
-         guidance::warnings_about(EmptyLedger(), *line.event, [&](const std::string&) { return std::optional(usual); }))
+         prepare::warnings_about(EmptyLedger(), *line.event, [&](const std::string&) { return std::optional(usual); }))
       if (++warning_count <= kRowsShown)
         out << "  line " << line.number << ", " << event_certificate_number(*line.event) << ": " << warning.text
             << '\n';

@@ -6,7 +6,7 @@
 
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/options.pb.h"
-#include "node/guidance/empty_field.h"
+#include "node/prepare/empty_field.h"
 #include "node/registers/value_marks.h"
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
@@ -31,7 +31,7 @@ void mark_sources(const registers::ImportLine& line, ReviewedEvent& event) {
     const auto* field = field_named(*row.kind->type, name);
     if (field == nullptr || !is_typed_by_users(*field) || value.is_null()) continue;
     const bool is_changed = !stated.contains(name) || stated.at(name) != value;
-    const bool is_empty = guidance::is_empty(*row.message, *field);
+    const bool is_empty = prepare::is_empty(*row.message, *field);
     // The import writes ids and keys into the row's event before it starts.
     const bool is_generated =
         !is_empty && !line.filled_fields->contains(name) && (name == "id" || line.has_generated_keys);
@@ -57,7 +57,7 @@ ReviewedEvent review_signed(const v1::Event& signed_event, const v1::Event& plai
     const bool is_price = field_option(field).price();
     if (is_encrypted && (is_price || field.message_type() == v1::HsLine::descriptor()))
       event.fields[name] = plain.at(name);
-    else if (is_price && guidance::is_empty(*content.message, field) &&
+    else if (is_price && prepare::is_empty(*content.message, field) &&
              (line == nullptr || plain.at(name) != event.fields.at(name) || !line->filled_fields->contains(name)))
       event.fields[name] = nullptr;
   }
@@ -73,13 +73,13 @@ ReviewedEvent review_uncompleted(const registers::ImportLine& line, std::string 
   ReviewedEvent event = review_signed(*line.event, *line.event, &line, std::move(signer));
   const EventContent content = open_event(*line.event).value();
   const v1::CertificateIssue& issue = line.event->certificate_issue();
-  const bool takes_origins = !issue.sources().empty() && !guidance::states_origin(issue);
+  const bool takes_origins = !issue.sources().empty() && !prepare::states_origin(issue);
   for (int index = 0; index < content.kind->type->field_count(); ++index) {
     const google::protobuf::FieldDescriptor& field = *content.kind->type->field(index);
     const std::string name = json_name(field);
     const auto source = field_option(field).default_();
     if (source == v1::FieldOption::NOTHING || (source == v1::FieldOption::FROM_SOURCES && !takes_origins) ||
-        !guidance::is_omitted(*content.message, field, *line.filled_fields))
+        !prepare::is_omitted(*content.message, field, *line.filled_fields))
       continue;
     event.fields[name] = nullptr;
     event.marks[name] = kFilledMark;

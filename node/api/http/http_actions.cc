@@ -11,10 +11,10 @@
 #include "node/facts/rules_view.h"
 #include "node/facts/state_view.h"
 #include "node/guidance/actions.h"
-#include "node/guidance/corrections/offers.h"
-#include "node/guidance/corrections/review.h"
-#include "node/guidance/next_block.h"
+#include "node/guidance/correction_offers.h"
 #include "node/ledger/state_key.h"
+#include "node/prepare/corrections/review.h"
+#include "node/prepare/next_block.h"
 #include "node/tables/query.h"
 #include "proto/base/encoding.h"
 #include "proto/confidential/prices.h"
@@ -26,10 +26,10 @@ namespace json = boost::json;
 
 /// Adds "correction" for a correction's own record, and "corrections" for a record that can be corrected. `key` is
 /// empty if the request names none that is on the ledger.
-void add_corrections(const guidance::CorrectionReader& reader, const ledger::BlockInfo& block,
-                     const std::string& record, const v1::KeyRecord& key, json::object& response) {
+void add_corrections(const prepare::CorrectionReader& reader, const ledger::BlockInfo& block, const std::string& record,
+                     const v1::KeyRecord& key, json::object& response) {
   const auto review = [&](const v1::CorrectionRecord& correction) {
-    json::object entry = guidance::review_to_json(correction);
+    json::object entry = prepare::review_to_json(correction);
     entry["can_sign"] = guidance::can_answer(reader.state, block, key, "correct.sign", correction);
     entry["can_reject"] = guidance::can_answer(reader.state, block, key, "correct.reject", correction);
     return entry;
@@ -42,7 +42,7 @@ void add_corrections(const guidance::CorrectionReader& reader, const ledger::Blo
   for (const v1::CorrectionRecord& correction : std::exchange(history->pending, {}))
     pending.push_back(review(correction));
   json::object corrections = guidance::offers_to_json(guidance::correction_offers(reader, block, record, {key}));
-  for (auto& [name, value] : guidance::corrections_to_json(*history)) corrections[name] = std::move(value);
+  for (auto& [name, value] : prepare::corrections_to_json(*history)) corrections[name] = std::move(value);
   corrections["pending"] = std::move(pending);
   response["corrections"] = std::move(corrections);
 }
@@ -90,7 +90,7 @@ Result<ApiResponse> handle_actions(const HttpBackend& backend, const ApiRequest&
   ValueOpener open;
   if (certificate.has_declared_value() && access::may_open_values(reader, certificate)) open = node_opener(backend);
   const auto place =
-      guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
+      prepare::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
   json::array actions;
   if (key)
     for (guidance::Action& action : guidance::actions_on(*snapshot, place, record, *key, open))

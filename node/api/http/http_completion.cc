@@ -9,7 +9,7 @@
 #include "node/api/http/http_concerns.h"
 #include "node/api/http/http_tables.h"
 #include "node/api/http/http_values.h"
-#include "node/guidance/completion_request.h"
+#include "node/prepare/request/completion_request.h"
 #include "node/tables/query.h"
 #include "node/tables/query_result.h"
 #include "node/tables/row_filter.h"
@@ -37,21 +37,21 @@ std::optional<tables::QueryResult> read_tables(const HttpBackend& backend, const
 /// Returns the exporter's typical price per carat and shipment weight, which are used to warn about unusual values.
 /// Returns nullopt if the tables are unavailable, or if the reader lacks the full read access that prices require. A
 /// confidential price is 0 unless the reader may open all of the node's values.
-std::optional<guidance::Usual> load_usual_figures(const HttpBackend& backend, const access::Reader& reader,
-                                                  const std::string& exporter, const TableWait& wait) {
+std::optional<prepare::Usual> load_usual_figures(const HttpBackend& backend, const access::Reader& reader,
+                                                 const std::string& exporter, const TableWait& wait) {
   if (reader.scope != access::AccessScope::kEverything) return std::nullopt;
   const access::Reader unfiltered{.scope = access::AccessScope::kEverything,
                                   .is_local = access::may_open_values(reader)};
   return read_tables(backend, unfiltered, tables::usual_query(exporter), wait).transform([](const auto& result) {
     const tables::UsualFigures figures = tables::usual_figures(result);
-    return guidance::Usual{figures.carat_cents, figures.weight_centicarats};
+    return prepare::Usual{figures.carat_cents, figures.weight_centicarats};
   });
 }
 
 /// Returns the context that limits a completion to what the reader may learn. It refers to all its arguments.
-guidance::CompletionContext completion_context(const HttpBackend& backend, const storage::Snapshot& snapshot,
-                                               const v1::GetStatusResponse& status, const access::Reader& reader) {
-  guidance::CompletionContext context{.state = snapshot, .status = status, .genesis_time = backend.genesis_time};
+prepare::CompletionContext completion_context(const HttpBackend& backend, const storage::Snapshot& snapshot,
+                                              const v1::GetStatusResponse& status, const access::Reader& reader) {
+  prepare::CompletionContext context{.state = snapshot, .status = status, .genesis_time = backend.genesis_time};
   context.status.height = snapshot.tip().height.value;
   context.list_records = record_lister(snapshot, reader);
   context.host_party = status.participant();
@@ -62,7 +62,7 @@ guidance::CompletionContext completion_context(const HttpBackend& backend, const
     const auto query = tables::parse_query(target);
     const auto result = query ? read_tables(backend, reader, *query, wait) : std::nullopt;
     return result.transform([](const tables::QueryResult& rows) {
-      return guidance::TableResponse{tables::to_json(rows), !rows.stale_reason.empty()};
+      return prepare::TableResponse{tables::to_json(rows), !rows.stale_reason.empty()};
     });
   };
   // With a redaction, the assessment cannot tell an absent record from a hidden one, and searches less.
@@ -82,7 +82,7 @@ guidance::CompletionContext completion_context(const HttpBackend& backend, const
 }  // namespace
 
 Result<ApiResponse> handle_completion(const HttpBackend& backend, const ApiRequest& request) {
-  const auto parsed = guidance::parse_completion_request(request.body);
+  const auto parsed = prepare::parse_completion_request(request.body);
   const std::string key = parsed ? parsed->key : "";
   TRY_ASSIGN(const auto reader, backend.authorize(request.caller, [&](const access::Reader& caller_identity) {
     return access::may_dry_run(caller_identity, key);
@@ -91,12 +91,12 @@ Result<ApiResponse> handle_completion(const HttpBackend& backend, const ApiReque
   TRY_ASSIGN(const auto status, backend.status());
   const auto snapshot = backend.snapshot();
   TRY_ASSIGN(const auto result,
-             guidance::complete_events(completion_context(backend, *snapshot, status, reader), *parsed));
+             prepare::complete_events(completion_context(backend, *snapshot, status, reader), *parsed));
   return json_response(result);
 }
 
-guidance::RecordLister record_lister(const storage::Snapshot& snapshot, const access::Reader& reader) {
-  return [&](const std::string& prefix, const guidance::RecordVisitor& visit) -> Result<void> {
+prepare::RecordLister record_lister(const storage::Snapshot& snapshot, const access::Reader& reader) {
+  return [&](const std::string& prefix, const prepare::RecordVisitor& visit) -> Result<void> {
     constexpr std::size_t kPageRecords = 1'000;
     TRY(access::may_list_records(reader, prefix));
     for (auto page = snapshot.list(prefix, "", kPageRecords); !page.empty();

@@ -5,17 +5,17 @@
 #include <string_view>
 
 #include "node/api/http/http_handler.h"
-#include "node/guidance/warnings/trader_directory.h"
+#include "node/prepare/warnings/trader_directory.h"
 
 namespace kimberlite::api {
 
 inline constexpr std::string_view kCompletePath = "/v1/complete";
 
-/// Handles a request as node/guidance/completion_request.h describes it. Access is checked as for a dry run, and the
-/// response contains only data that the caller may read. The node neither logs nor stores the request.
+/// Handles a request as node/prepare/request/completion_request.h describes it. Access is checked as for a dry run, and
+/// the response contains only data that the caller may read. The node neither logs nor stores the request.
 Result<ApiResponse> handle_completion(const HttpBackend& backend, const ApiRequest& request);
 
 /// Returns a function that lists the records that the reader may list. REQUIRES: both arguments outlive it.
-guidance::RecordLister record_lister(const storage::Snapshot& snapshot, const access::Reader& reader);
+prepare::RecordLister record_lister(const storage::Snapshot& snapshot, const access::Reader& reader);
 
 }  // namespace kimberlite::api

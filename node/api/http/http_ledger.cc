@@ -15,9 +15,9 @@
 #include "node/api/http/http_values.h"
 #include "node/api/ledger_messages.h"
 #include "node/api/openapi/openapi.h"
-#include "node/guidance/dry_run.h"
-#include "node/guidance/next_block.h"
 #include "node/ledger/rules.h"
+#include "node/prepare/dry_run.h"
+#include "node/prepare/next_block.h"
 #include "node/tables/query.h"
 #include "proto/base/encoding.h"
 #include "proto/base/json_object.h"
@@ -168,8 +168,8 @@ Result<ApiResponse> handle_dry_run(const HttpBackend& backend, const ApiRequest&
   TRY_ASSIGN(const auto status, backend.status());
   const auto snapshot = backend.snapshot();
   const auto place =
-      guidance::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
-  const auto applied = guidance::dry_run(*snapshot, place, backend.genesis_time, *envelope);
+      prepare::next_block(TimeMs{status.ledger_time_ms()}, TimeMs{status.block_time_ms()}, Epoch{status.epoch()});
+  const auto applied = prepare::dry_run(*snapshot, place, backend.genesis_time, *envelope);
   if (!applied) {
     if (!status.progressing()) return error_response(stale_node_error(status.why()));
     const ledger::Refusal refusal =

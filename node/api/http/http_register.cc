@@ -36,7 +36,7 @@ Result<std::string> read_with_companies(const HttpBackend& backend, const ApiReq
   auto parsed = parse_object(line, "question");
   if (!parsed) return backend.read_register(request.body);  // The reader explains a malformed request.
   boost::json::object& header = *parsed;
-  guidance::add_traders_to_request(record_lister(*backend.snapshot(), reader), header);
+  prepare::add_traders_to_request(record_lister(*backend.snapshot(), reader), header);
   if (!names->empty()) header["companies"] = boost::json::value_from(*names);
   return backend.read_register(boost::json::serialize(header).append(request.body, line.size()));
 }

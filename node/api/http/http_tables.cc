@@ -23,9 +23,9 @@
 #include "node/api/http/http_guidance.h"
 #include "node/api/http/http_office.h"
 #include "node/facts/corrected_fields.h"
-#include "node/guidance/encryption.h"
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
+#include "node/prepare/encryption.h"
 #include "node/registers/export/typed_sheet.h"
 #include "node/runtime/daemon/tables_state.h"
 #include "node/tables/csv.h"
@@ -104,8 +104,7 @@ ApiResponse format_result(const HttpBackend& backend, const Query& query, const 
   } else {
     page.content_type = "text/html; charset=utf-8";
     page.policy = kPagePolicy;
-    page.body =
-        table_page(network_name(backend), query, result, guidance::has_confidential_values(*backend.snapshot()));
+    page.body = table_page(network_name(backend), query, result, prepare::has_confidential_values(*backend.snapshot()));
   }
   return page;
 }

@@ -8,10 +8,10 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/opening.h"
 #include "node/facts/verdicts/certificate_ids.h"
-#include "node/guidance/encryption.h"
-#include "node/guidance/opening.h"
 #include "node/ledger/transaction.h"
+#include "node/prepare/encryption.h"
 #include "proto/base/formats.h"
 
 namespace kimberlite::api {
@@ -42,7 +42,7 @@ ValueOpener node_opener(const HttpBackend& backend) {
 
 Result<ApiResponse> handle_opening(const HttpBackend& backend, const ApiRequest& request, std::string_view number) {
   const auto snapshot = backend.snapshot();
-  if (!guidance::has_confidential_values(*snapshot))
+  if (!prepare::has_confidential_values(*snapshot))
     return fail(Reason::NOT_CONFIDENTIAL, "number",
                 "the values on this network are plaintext, so there is nothing to decrypt",
                 "Read the certificate at /v1/record/certificate/NUMBER.");
@@ -55,11 +55,11 @@ Result<ApiResponse> handle_opening(const HttpBackend& backend, const ApiRequest&
   TRY_ASSIGN(const auto reader, backend.authorize(request.caller, check_access));
   const auto respond = [&](const v1::CertificateRecord& certificate,
                            const std::vector<v1::CorrectionRecord>& corrections) {
-    const json::object opening = guidance::opening_to_json(certificate, node_opener(backend), corrections);
+    const json::object opening = facts::opening_to_json(certificate, node_opener(backend), corrections);
     return ApiResponse{200, "application/json", kCacheNoStore, false, json::serialize(opening) + "\n"};
   };
   const bool opens_corrections = access::may_open_values(reader);
-  if (opens_corrections && guidance::is_certificate_correction_id(number)) {
+  if (opens_corrections && facts::is_certificate_correction_id(number)) {
     if (const auto correction = ledger::Transaction(*snapshot).find<v1::CorrectionRecord>(number))
       return respond(correction->after().certificate(), {*correction});
     return fail(Reason::NOT_FOUND, "number", "the ledger has no correction with this id",
@@ -74,11 +74,11 @@ Result<ApiResponse> handle_opening(const HttpBackend& backend, const ApiRequest&
     return fail(Reason::BAD_REQUEST, "number", facts::ambiguous_number_message(number, ids));
   }
   if (!opens_corrections) return respond(found.front(), {});
-  return respond(found.front(), guidance::corrections_to_open(*snapshot, found.front()));
+  return respond(found.front(), facts::corrections_to_open(*snapshot, found.front()));
 }
 
 void add_value_access(const HttpBackend& backend, const access::Caller& caller, json::object& status) {
-  if (!guidance::has_confidential_values(*backend.snapshot())) return;
+  if (!prepare::has_confidential_values(*backend.snapshot())) return;
   // The status is public, so an invalid access token is no error here.
   const access::Reader reader =
       backend.authorize(caller, [](const access::Reader&) { return Result<void>(); }).value_or(access::Reader{});

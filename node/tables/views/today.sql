@@ -50,7 +50,7 @@ SELECT p.key AS participant,
 FROM participants p CROSS JOIN network n;
 
 -- The shipments whose goods may already be part of the importer's declared stock, with each lot that fits. It is the
--- only copy of guidance::DeclaredLots, and a test compares the two.
+-- only copy of prepare::DeclaredLots, and a test compares the two.
 CREATE VIEW shipments_in_declared_stock AS
 SELECT c.key, l.key AS lot FROM certificates c CROSS JOIN opening_days ON participant = c.importer CROSS JOIN lots l
 WHERE ship_date < opened AND holder = c.importer AND (

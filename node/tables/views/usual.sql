@@ -1,5 +1,5 @@
 -- Each exporter's median price and weight over its last 50 certificates that were not voided. They are used to warn
--- about outliers before signing (node/guidance/warnings/warnings.h). The median price uses the known values among them.
+-- about outliers before signing (node/prepare/warnings/warnings.h). The median price uses the known values among them.
 -- The column `coverage` is 'partial' if there are also unknown ones.
 CREATE VIEW usual AS
 SELECT code AS exporter,

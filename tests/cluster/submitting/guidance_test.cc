@@ -14,7 +14,7 @@
 #include "cli/nodes/http_get.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/options.pb.h"
-#include "node/guidance/warnings/repeat_finder.h"
+#include "node/prepare/warnings/repeat_finder.h"
 #include "proto/base/civil_time.h"
 #include "proto/genesis/parameters.h"
 #include "proto/text/event_json.h"
@@ -319,7 +319,7 @@ TEST_F(Guidance, EveryInterfaceWarnsOfARepeatedCertificate) {
         std::pair(issue("78.00", 'b'), std::string())}) {
     EXPECT_EQ(repeats(dry_run({"send", json::serialize(event)}, "BW")), warning);
     EXPECT_EQ(repeats(completed(network_, "BW", {event}).at(0)), warning);
-    EXPECT_EQ(repeats(completed(network_, "BW", json::array(guidance::kSearchedEventsMax + 1, event)).at(0)), warning);
+    EXPECT_EQ(repeats(completed(network_, "BW", json::array(prepare::kSearchedEventsMax + 1, event)).at(0)), warning);
     const auto checked = run_cli_checked(network_, {"--json", "import", "--check", file_of(event, "BW").string()});
     EXPECT_EQ(repeats(json::parse(checked.output)), warning);
   }
@@ -336,7 +336,7 @@ TEST_F(Guidance, EveryInterfaceWarnsOfARepeatedCertificate) {
 
   // The node's gRPC port serves no tables.
   const std::string no_tables = network_.address("BW").grpc;
-  const std::string unchecked = guidance::repeat_unchecked_warning().text;
+  const std::string unchecked = prepare::repeat_unchecked_warning().text;
   write(file, json::serialize(issue("80.00", '1')) + "\n" + json::serialize(issue("81.00", '2')) + "\n");
   for (const auto& run : {run_cli_checked(network_, {"--http", no_tables, "import", "--as", "BW", file.string()}),
                           run_cli_checked(network_, {"--http", no_tables, "send", json::serialize(issue("82.00", '3')),

@@ -1,5 +1,5 @@
 // Tests trade with a participant that is not connected on a real node of a members-only network: through gRPC, which
-// the command line uses, and through HTTP. tests/unit/guidance/recorded_certificates_test.cc covers the details.
+// the command line uses, and through HTTP. tests/unit/prepare/recorded_certificates_test.cc covers the details.
 #include <gtest/gtest.h>
 
 #include <boost/json.hpp>

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "node/facts/state_view.h"
-#include "node/guidance/corrections/filled_price.h"
-#include "node/guidance/encryption.h"
-#include "node/guidance/warnings/price_warnings.h"
+#include "node/prepare/corrections/filled_price.h"
+#include "node/prepare/encryption.h"
+#include "node/prepare/warnings/price_warnings.h"
 #include "proto/confidential/prices.h"
 #include "tests/unit/confidential/confidential_world.h"
 #include "tests/unit/confidential/signed_corrections.h"
@@ -51,10 +51,10 @@ class CorrectedValues : public testing::Test {
   /// Returns the names of the warnings for a signer whose node has the viewing keys of `node`.
   [[nodiscard]] std::string warnings(const std::string& party, const std::string& node, const v1::Event& event) const {
     const Keyring keyring = keyring_of({node}, world_chain_id());
-    std::vector<guidance::EventWarning> found;
-    guidance::add_price_warnings(RevealedState(world_.state(), keyring.opener()), event, {party, world_.now()}, found);
+    std::vector<prepare::EventWarning> found;
+    prepare::add_price_warnings(RevealedState(world_.state(), keyring.opener()), event, {party, world_.now()}, found);
     std::string names;
-    for (const guidance::EventWarning& warning : found) names += warning.name;
+    for (const prepare::EventWarning& warning : found) names += warning.name;
     return names;
   }
   static boost::json::object redirect_to(const std::string& importer) {
@@ -105,7 +105,7 @@ TEST_F(CorrectedValues, AnOfficeThatCannotOpenTheValueKeepsItButCannotPassItOn) 
   const Digest chain_id = world_chain_id();
   const Keyring none(chain_id);
   const auto encrypted = [&](const v1::Event& event) {
-    return guidance::encrypt_prices({world_.state(), world_.now(), chain_id.view(), "BW", none.opener()}, event);
+    return prepare::encrypt_prices({world_.state(), world_.now(), chain_id.view(), "BW", none.opener()}, event);
   };
   EXPECT_EQ(encrypted(amend_certificate(world_, kNumber, redirect_to("IN"))).error().field, "value_cents");
   v1::CorrectCertificate moved = restatement_of(world_.state().certificate(kNumber));
@@ -176,7 +176,7 @@ TEST_F(CorrectedValues, AFalseNodeCannotFillInThePriceOfAnotherShipment) {
   const Keyring keyring = keyring_of({"BW"}, world_chain_id());
   const auto passes = [&](std::int64_t cents, const boost::json::object& typed) {
     const v1::Event completed = amend_certificate(world_, kNumber, {{"value_cents", cents}});
-    return guidance::check_filled_price(world_.state(), world_.state(), completed, typed, keyring.opener()).has_value();
+    return prepare::check_filled_price(world_.state(), world_.state(), completed, typed, keyring.opener()).has_value();
   };
   EXPECT_TRUE(passes(1'000, {}));
   EXPECT_FALSE(passes(2'000, {}));
@@ -199,7 +199,7 @@ TEST_F(CorrectedValues, AFalseNodeCannotPutAnotherPriceIntoAReceipt) {
     v1::Event receipt;
     receipt.mutable_receipt_confirm()->set_number(number);
     receipt.mutable_receipt_confirm()->set_value_cents(cents);
-    return guidance::check_filled_price(stated, proven, receipt, {}, keyring.opener()).has_value();
+    return prepare::check_filled_price(stated, proven, receipt, {}, keyring.opener()).has_value();
   };
   EXPECT_TRUE(passes(kNumber, declared(), 1'000));
   EXPECT_EQ(proofs, 0);

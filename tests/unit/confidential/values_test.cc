@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "kimberlite/v1/options.pb.h"
-#include "node/guidance/encryption.h"
+#include "node/prepare/encryption.h"
 #include "proto/base/decimal.h"
 #include "proto/confidential/prices.h"
 #include "proto/genesis/parameters.h"
@@ -20,10 +20,10 @@ namespace {
 
 using namespace kimberlite::test;
 
-Result<guidance::Encrypted> encrypted_by(const World& world, const std::string& party, const AnyEvent& event) {
+Result<prepare::Encrypted> encrypted_by(const World& world, const std::string& party, const AnyEvent& event) {
   const Digest chain_id = world_chain_id();
   const Keyring keyring = keyring_of({party}, chain_id);
-  return guidance::encrypt_prices({world.state(), world.now(), chain_id.view(), party, keyring.opener()}, event.event);
+  return prepare::encrypt_prices({world.state(), world.now(), chain_id.view(), party, keyring.opener()}, event.event);
 }
 
 v1::CertificateIssue encrypted_issue(const World& world, const std::string& number = kNumber) {

@@ -9,7 +9,7 @@
 #include "node/facts/concerns/proven_records.h"
 #include "node/facts/concerns/related_records.h"
 #include "node/facts/corrected_fields.h"
-#include "node/guidance/advice.h"
+#include "node/prepare/advice.h"
 #include "proto/base/encoding.h"
 #include "proto/messages/strict.h"
 #include "tests/unit/custody/custody_ledger.h"
@@ -183,7 +183,7 @@ TEST_F(CorrectedChainTest, ABanCoversAnAddedUnknownOriginAndAFurtherDeclaredOne)
     const auto draft =
         test::with(test::reexport(world_, "EC-0000003", "AE", {{"IN-0000001", 1}}), {{"origins", origins}});
     return codes_in(
-        guidance::advise(
+        prepare::advise(
             {.state = world_.state(), .signer = {"EC", world_.now()}, .usual = [](auto&) { return std::nullopt; }},
             draft)
             .concerns);

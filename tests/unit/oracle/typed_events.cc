@@ -2,7 +2,7 @@
 
 #include <boost/json.hpp>
 
-#include "node/guidance/completion.h"
+#include "node/prepare/completion.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 #include "tests/world/must.h"
@@ -17,9 +17,9 @@ TypedEvent read_typed(const test::World& world, const std::string& json) {
   test::Signer signer = test::office_key(actor);
   if (action == "receipt.acknowledge" || action == "receipt.dispute") signer = test::trader(actor);
   if (action == "cert.coapprove") signer = test::observer(actor);
-  const guidance::Office office{.holder = test::default_office(actor), .day = world.today(), .party = actor};
+  const prepare::Office office{.holder = test::default_office(actor), .day = world.today(), .party = actor};
   const v1::Event typed = *test::must(event_from_json(fields));
-  return {signer, guidance::complete(world.state(), world.now(), office, typed, fields).event,
+  return {signer, prepare::complete(world.state(), world.now(), office, typed, fields).event,
           fields.contains("motion")};
 }
 

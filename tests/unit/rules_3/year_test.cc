@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "node/guidance/completion.h"
+#include "node/prepare/completion.h"
 #include "proto/rules_features.h"
 #include "tests/unit/ledger/frozen_rules.h"
 #include "tests/unit/ledger/scenario_runner.h"
@@ -21,7 +21,7 @@ void expect_verdicts_of_year(std::uint32_t rules, std::vector<ScenarioLine>& lin
     runner.prepare(line);
     // The import fills in the digest of the findings that a team member signs.
     if (line.action == "review.sign")
-      line.event = guidance::complete(runner.world().state(), runner.world().now(), {}, *line.event, {}).event;
+      line.event = prepare::complete(runner.world().state(), runner.world().now(), {}, *line.event, {}).event;
     EXPECT_EQ(runner.play(line), line.expected)
         << "line " << line.sequence << ": " << line.action << " at " << format_time(line.time);
   }

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "node/facts/verdicts/printed_certificate.h"
-#include "node/guidance/advice.h"
 #include "node/ledger/controls/mines.h"
+#include "node/prepare/advice.h"
 #include "proto/base/civil_time.h"
 #include "tests/unit/rules_5/correcting.h"
 
@@ -39,9 +39,8 @@ class CorrectingMines : public Correcting {
   }
   /// Returns the names of the warnings and concerns that BW sees before it signs the event.
   [[nodiscard]] std::string advice_on(const v1::Event& event) const {
-    const guidance::UsualLookup usual = [](const std::string&) { return std::optional<guidance::Usual>(); };
-    const auto advice =
-        guidance::advise({.state = world.state(), .signer = {"BW", world.now()}, .usual = usual}, event);
+    const prepare::UsualLookup usual = [](const std::string&) { return std::optional<prepare::Usual>(); };
+    const auto advice = prepare::advise({.state = world.state(), .signer = {"BW", world.now()}, .usual = usual}, event);
     std::string names;
     for (const auto& warning : advice.warnings) names.append(warning.name).append(";");
     for (const auto& concern : advice.concerns.list) names.append(concern.code()).append(";");
@@ -238,8 +237,8 @@ TEST_F(CorrectingMines, ACorrectionCanAdmitAClosedSourceButAddsNoCaratsFromIt) {
 }
 
 TEST_F(CorrectingMines, ClosingAnAreaThatNoRecordNamesCausesAWarning) {
-  guidance::RepeatFinder finder([](const std::string& query) {
-    return guidance::TableResponse{query.ends_with("zone=BW-A") ? R"({"rows":[{}]})" : R"({"rows":[]})"};
+  prepare::RepeatFinder finder([](const std::string& query) {
+    return prepare::TableResponse{query.ends_with("zone=BW-A") ? R"({"rows":[{}]})" : R"({"rows":[]})"};
   });
   const auto closing = [&](const char* zone) {
     return finder.check(world.state(), {"BW", world.now()}, event_from({{"action", "area.close"}, {"zone", zone}}));

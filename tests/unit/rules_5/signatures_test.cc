@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "node/guidance/corrections/review.h"
 #include "node/ledger/corrections/signatures.h"
+#include "node/prepare/corrections/review.h"
 #include "tests/unit/rules_5/correcting.h"
 
 namespace kimberlite::ledger {
@@ -213,7 +213,7 @@ TEST_F(Cosigning, AMotionSignsOnlyForASideThatHasLeft) {
                  Reason::SIGNER_NOT_AUTHORISED);
   accept(world, root("GH"), withdraw());
   world.advance_days(15);
-  const guidance::CorrectionReader reader{world.state(), world.state(), world.now()};
+  const prepare::CorrectionReader reader{world.state(), world.state(), world.now()};
   EXPECT_EQ(describe_missing_signatures(reader.find("BW-0000001-C1").value()), "a motion");
   refused("GH", undo("refusal"), Reason::NOT_A_PARTICIPANT);
   by("BW", undo("refusal"));

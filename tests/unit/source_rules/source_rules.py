@@ -25,7 +25,8 @@ MAY_INCLUDE = {
     "storage": PROTOCOL,
     "node/ledger": PROTOCOL,
     "node/facts": TEXTS | {"node/ledger"},
-    "node/guidance": TEXTS | {"node/facts", "node/ledger"},
+    "node/prepare": TEXTS | {"node/facts", "node/ledger"},
+    "node/guidance": TEXTS | {"node/facts", "node/ledger", "node/prepare"},
     "node/access": TEXTS | {"node/ledger"},
     "node/custody": PROTOCOL | {"node/facts", "node/ledger"},
     "node/tables": TEXTS | {"node/access", "node/custody", "node/facts", "node/ledger"},
@@ -106,7 +107,7 @@ add_layers(
     {"cli/http": set()},
     {"cli/nodes": {"node/guidance", "node/tables"}, "cli/network": {"node/ledger"}},
     {"cli/documents": {"node/ledger", "node/guidance", "node/tables"}, "cli/office": set()},
-    {"cli/witness": set()},
+    {"cli/witness": set(), "cli/signing": {"node/ledger", "node/guidance", "node/tables"}},
     {
         "cli/audit": {"node/ledger", "node/tables"},
         "cli/import": {"node/ledger", "node/guidance", "node/registers"},
@@ -120,8 +121,10 @@ add_layers(
     {"cli/commands": {"node/custody", "node/ledger", "node/guidance", "node/tables", "node/registers"}},
     {"cli": {"node/registers"}},
 )
-# The headers of node/guidance use types from node/facts, so a module that may include the first may include both.
-MAY_INCLUDE.update({module: used | {"node/facts"} for module, used in MAY_INCLUDE.items() if "node/guidance" in used})
+# The headers of node/guidance use types from the libraries below it, so its users may include those too.
+MAY_INCLUDE.update(
+    {module: used | {"node/facts", "node/prepare"} for module, used in MAY_INCLUDE.items() if "node/guidance" in used}
+)
 # These folders hold a main program. Each of their subfolders must be declared as a module above.
 PROGRAM_FOLDERS = {"node", "cli"}
 WEB_CONSOLE = "node/console"
@@ -145,14 +148,14 @@ MAY_IMPORT = {folder: set().union(*CONSOLE_LAYERS[:at]) for at, layer in enumera
 # The verifiers stand alone, and the components know nothing about the ledger.
 MAY_IMPORT.update({"proof": set(), "ui": {"words"}})
 # The modules that may include the generated gRPC stubs.
-RPC_MODULES = {"node/api", "cli/nodes", "cli/import"}
+RPC_MODULES = {"node/api", "cli/nodes", "cli/signing", "cli/import"}
 # RocksDB is used only by the store, its tests, the disk benchmark and the simulated disks.
 ROCKSDB_FOLDERS = ("storage/", "tests/unit/storage/", "tests/bench/", "tests/simulation/whole_node/")
 
 # Motions can change parameters and receipt policies, so the raw fields may be outdated. Only the rules, the facts,
 # guidance and the code that founds a network may read them. All other code gets the values in force from node/facts.
 CHANGED_BY_MOTIONS = re.compile(r"(?:\.|->)(?:mutable_)?(?:parameters|receipt_policies|parameter_changes)\(\)")
-RAW_PARAMETER_READERS = {"proto", "node/ledger", "node/facts", "node/guidance", "cli/network"}
+RAW_PARAMETER_READERS = {"proto", "node/ledger", "node/facts", "node/prepare", "node/guidance", "cli/network"}
 
 PURE_MODULES = {"consensus", "node/facts", "node/ledger"}
 PURE_FORBIDDEN_HEADERS = {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "node/guidance/encryption.h"
 #include "node/ledger/values/booked_values.h"
+#include "node/prepare/encryption.h"
 #include "node/tables/dollars/quarter_trade.h"
 #include "node/tables/rows.h"
 #include "proto/messages/event.h"
@@ -455,8 +455,8 @@ TEST_F(TotalsTest, TheDutyToProveFollowsTheDraft) {
 
 TEST_F(TotalsTest, AValueThatDoesNotOpenIsADutyUntilTheReceiptStatesAnother) {
   const Digest chain_id = world_chain_id();
-  v1::Event issue = guidance::encrypt_prices({world_.state(), world_.now(), chain_id.view(), "BW", {}},
-                                             event_of(production(world_, kNumber, "EC")))
+  v1::Event issue = prepare::encrypt_prices({world_.state(), world_.now(), chain_id.view(), "BW", {}},
+                                            event_of(production(world_, kNumber, "EC")))
                         .value()
                         .event;
   issue.mutable_certificate_issue()->mutable_encrypted_value()->mutable_amounts()->front() ^= 1;

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "node/guidance/encryption.h"
 #include "node/ledger/genesis_state.h"
+#include "node/prepare/encryption.h"
 #include "node/tables/connection_pool.h"
 #include "node/tables/csv.h"
 #include "node/tables/ledger_tables.h"
@@ -233,8 +233,8 @@ TEST_F(ValueTablesTest, SeedsOpenOnlyTheirValues) {
 TEST_F(ValueTablesTest, TellsAnInvalidValueFromAMissingKey) {
   accept(world_, root("IN"), register_viewing_key("IN", 2));
   const Digest chain_id = world_chain_id();
-  v1::Event event = guidance::encrypt_prices({world_.state(), world_.now(), chain_id.view(), "ZA", {}},
-                                             event_of(issue("ZA-0000002", "IN", 44'444'404)))
+  v1::Event event = prepare::encrypt_prices({world_.state(), world_.now(), chain_id.view(), "ZA", {}},
+                                            event_of(issue("ZA-0000002", "IN", 44'444'404)))
                         .value()
                         .event;
   event.mutable_certificate_issue()->mutable_encrypted_value()->mutable_amounts()->front() ^= 1;

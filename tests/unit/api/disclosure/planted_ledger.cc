@@ -10,7 +10,7 @@
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/access/read_access.h"
-#include "node/guidance/completion.h"
+#include "node/prepare/completion.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/types.h"
 #include "proto/rules_features.h"
@@ -113,9 +113,9 @@ void PlantedLedger::enter(const test::Signer& signer, const boost::json::object&
     pass_days(kMotionDays);
     return test::accept(world, signer, ledger::close_as(motion, "adopted"), ledger::event_from(fields));
   }
-  const guidance::Office office{
+  const prepare::Office office{
       .holder = test::default_office(signer.party), .day = world.today(), .party = signer.party};
-  const auto completed = guidance::complete(world.state(), world.now(), office, ledger::event_from(fields), fields);
+  const auto completed = prepare::complete(world.state(), world.now(), office, ledger::event_from(fields), fields);
   test::accept(world, signer, completed.event);
 }
 

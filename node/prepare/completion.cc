@@ -1,0 +1,213 @@
+#include "node/prepare/completion.h"
+
+#include <google/protobuf/message.h>
+
+#include <cstdlib>
+#include <limits>
+#include <memory>
+#include <utility>
+
+#include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/stock.pb.h"
+#include "node/facts/parameters.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/source_origins.h"
+#include "node/facts/verdicts/certificate_ids.h"
+#include "node/ledger/lookups/registries.h"
+#include "node/prepare/changed_ban.h"
+#include "node/prepare/corrections/defaults.h"
+#include "node/prepare/empty_field.h"
+#include "node/prepare/stock/write_offs.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
+#include "proto/base/json_object.h"
+#include "proto/base/release.h"
+#include "proto/confidential/prices.h"
+#include "proto/genesis/two_months.h"
+#include "proto/messages/event.h"
+#include "proto/text/event_json.h"
+#include "proto/text/message_json.h"
+#include "proto/text/record_json.h"
+
+namespace kimberlite::prepare {
+namespace {
+
+namespace json = boost::json;
+using google::protobuf::Descriptor;
+using google::protobuf::FieldDescriptor;
+using google::protobuf::Message;
+
+class Completion {
+ public:
+  Completion(const StateReader& state, TimeMs ledger_time, const Office& office, const EventContent& event)
+      : state_(state), ledger_time_(ledger_time), office_(office), event_(event) {}
+
+  /// Returns the default value of `field`, or null if it is unknown. `event` includes the fields filled in so far.
+  json::value value_of(const FieldDescriptor& field, const Message& event) {
+    switch (field_option(field).default_()) {
+      case v1::FieldOption::AS_DECLARED:
+        return field_option(field).price() && is_encrypted() ? json::value() : as_declared(field, event);
+      case v1::FieldOption::OFFICE_DAY:
+        return json::value(format_date(issue_day()));
+      case v1::FieldOption::VALIDITY:
+        return last_day(event);
+      case v1::FieldOption::OWN_BODY:
+        return office_.holder.empty() ? json::value() : json::value(office_.holder);
+      case v1::FieldOption::OWN_RELEASE:
+        return json::value(release_version());
+      case v1::FieldOption::PREFIX_HOLDER:
+        return prefix_holder(event);
+      case v1::FieldOption::FROM_CONTENT:
+        return derived_id(event);
+      default:
+        return nullptr;
+    }
+  }
+
+ private:
+  /// Returns true if the event already has its encrypted value, so that it must not get a plaintext price.
+  [[nodiscard]] bool is_encrypted() const { return encrypted_value_of(*event_.kind, *event_.message) != nullptr; }
+
+  const v1::Parameters& parameters() {
+    if (!parameters_) parameters_ = facts::parameters_in_force(state_, ledger_time_);
+    return *parameters_;
+  }
+
+  /// Returns the value that the certificate declares in the field of the same name.
+  json::value as_declared(const FieldDescriptor& field, const Message& event) {
+    if (!declared_) {
+      const std::string ban = changed_ban_key(event, office_.party);
+      const std::string key = ban.empty() ? required_record_key(event_) : ban;
+      const auto value = key.empty() ? std::nullopt : state_.get(key);
+      const auto record = value ? parse_state_value(key, *value) : fail(Reason::NOT_FOUND, key, "");
+      declared_ = record ? message_to_json(**record) : json::object();
+    }
+    const json::value* found = declared_->if_contains(json_name(field));
+    // An adoption repeats the recorded figures, except a confidential value.
+    if (event_.kind->name == "receipt.confirm" && text_at(*declared_, "receipt_vouched_by") == "exporter_only") {
+      if (field_option(field).price() && declared_->contains("declared_value")) return nullptr;
+      if (const json::value* recorded = declared_->if_contains("received_" + json_name(field))) found = recorded;
+    }
+    if (found == nullptr) return nullptr;
+    json::value value = *found;
+    // If the certificate has only one HS line (customs tariff line), copy the event's weight and value into that line,
+    // so that it still matches the totals.
+    auto* list = value.if_array();
+    if (list == nullptr || field.message_type() == nullptr) return value;
+    if (list->size() == 1)
+      for (const auto& [name, figure] : message_to_json(event)) {
+        json::object& line = list->front().get_object();
+        // A confidential price that does not open is absent from the line.
+        if (line.contains(name) || (name == "usd" && declared_->contains("declared_value"))) line[name] = figure;
+      }
+    if (is_encrypted())
+      for (json::value& line : *list) line.get_object().erase("usd");
+    return value;
+  }
+
+  std::int32_t issue_day() {
+    if (office_.recorded_day) return *office_.recorded_day;
+    const std::int32_t ledger_day = day_of(ledger_time_);
+    return std::abs(std::int64_t{office_.day} - ledger_day) <= parameters().issue_date_slack_days() ? office_.day
+                                                                                                    : ledger_day;
+  }
+
+  json::value last_day(const Message& event) {
+    const FieldDescriptor& issued = *event.GetDescriptor()->FindFieldByName("issue_day");
+    if (is_empty(event, issued)) return nullptr;
+    const std::int32_t first = event.GetReflection()->GetInt32(event, &issued);
+    std::int32_t days = parameters().validity_days();
+    // This limit stands for two calendar months, which are usually shorter. Older networks keep their released default.
+    if (days == kTwoMonthsDaysMax && facts::is_in_force(state_, RulesFeature::kCorrections))
+      days = days_of_two_months(first);
+    const std::int64_t day = std::int64_t{first} + days;
+    if (day > std::numeric_limits<std::int32_t>::max()) return nullptr;
+    return json::value(format_date(static_cast<std::int32_t>(day)));
+  }
+
+  /// The id is the last field, so the date has been filled in.
+  [[nodiscard]] json::value derived_id(const Message& event) const {
+    const auto* write_off = dynamic_cast<const v1::StockWriteOff*>(&event);
+    if (write_off == nullptr || office_.party.empty()) return nullptr;
+    return json::value(default_write_off_id(state_, office_.party, *write_off));
+  }
+
+  /// If nobody holds the prefix, returns the prefix itself. The rules then explain that no such participant is listed.
+  json::value prefix_holder(const Message& event) {
+    const std::string number =
+        event.GetReflection()->GetString(event, event.GetDescriptor()->FindFieldByName("number"));
+    if (!is_certificate_number(number)) return nullptr;
+    facts::RulesView rules(state_, ledger_time_);
+    const std::string holder = ledger::prefix_holder(rules.context(), number);
+    return json::value(holder.empty() ? number.substr(0, number.find('-')) : holder);
+  }
+
+  const StateReader& state_;
+  const TimeMs ledger_time_;
+  const Office& office_;
+  const EventContent& event_;
+  std::optional<v1::Parameters> parameters_;
+  std::optional<json::object> declared_;
+};
+
+/// Fills in the fields with the default FROM_SOURCES, which depend on each other. A single origin goes into `origin`,
+/// where released clients and printed certificates expect it.
+void fill_in_origins(const StateReader& state, v1::CertificateIssue& issue, json::object& filled) {
+  if (issue.basis() != v1::BASIS_REEXPORT || states_origin(issue) ||
+      !facts::is_in_force(state, RulesFeature::kOriginSets))
+    return;
+  auto origins = facts::origins_of_sources(state, issue);
+  if (!origins) return;
+  // Allocated lots do not show that the stones have no other origin.
+  if (issue.allocated()) origins->has_unknown = true;
+  if (const std::string single = origins->single(); !single.empty()) {
+    issue.set_origin(single);
+    filled["origin"] = single;
+    return;
+  }
+  ledger::set_origins(issue, *origins);
+  if (!origins->known.empty()) filled["origins"] = json::array(origins->known.begin(), origins->known.end());
+  if (origins->has_unknown) filled["unknown_origin"] = true;
+}
+
+}  // namespace
+
+Completed complete(const StateReader& state, TimeMs ledger_time, const Office& office, const v1::Event& event,
+                   const json::object& typed) {
+  facts::ResolvedEvent resolved = facts::resolve_numbers_in(state, event, office.party);
+  json::object filled;
+  for (const std::string& name : resolved.changed_fields) filled[name] = event_to_json(resolved.event).at(name);
+  if (event.has_certificate_issue() && !office.party.empty())
+    fill_in_origins(state, *resolved.event.mutable_certificate_issue(), filled);
+
+  Completed completed{resolved.event, std::move(filled)};
+  const auto content = open_event(resolved.event);
+  if (!content) return completed;
+  if (auto restated = complete_restatement(state, office.party, resolved.event, typed)) {
+    json::object given = event_to_json(resolved.event);
+    for (const auto& [name, value] : event_to_json(*restated))
+      if (given[name] != value) completed.filled[name] = value;
+    completed.event = *std::move(restated);
+    return completed;
+  }
+  Completion completion(state, ledger_time, office, *content);
+  std::unique_ptr<Message> message;
+  const Descriptor& type = *content->kind->type;
+  for (int index = 0; index < type.field_count(); ++index) {
+    const FieldDescriptor& field = *type.field(index);
+    if (field_option(field).default_() == v1::FieldOption::NOTHING || !is_omitted(*content->message, field, typed))
+      continue;
+    const std::string name = json_name(field);
+    if (!message) {
+      message.reset(content->message->New());
+      message->CopyFrom(*content->message);
+    }
+    json::value value = completion.value_of(field, *message);
+    if (value.is_null() || !message_from_json({{name, value}}, *message)) continue;
+    completed.filled[name] = std::move(value);
+  }
+  if (message && !completed.filled.empty()) completed.event = make_event(*message);
+  return completed;
+}
+
+}  // namespace kimberlite::prepare

@@ -1,0 +1,252 @@
+#include "node/prepare/corrections/defaults.h"
+
+#include <google/protobuf/message.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "kimberlite/v1/options.pb.h"
+#include "node/facts/source_origins.h"
+#include "node/facts/verdicts/certificate_ids.h"
+#include "node/ledger/certificate/deliveries.h"
+#include "node/ledger/certificate/receipt.h"
+#include "node/ledger/controls/notes.h"
+#include "node/ledger/corrections/draws.h"
+#include "node/ledger/corrections/restatement.h"
+#include "node/ledger/transaction.h"
+#include "node/prepare/empty_field.h"
+#include "proto/confidential/prices.h"
+#include "proto/messages/event.h"
+#include "proto/messages/schema.h"
+
+namespace kimberlite::prepare {
+namespace {
+
+/// The JSON names of the fields that the user gave.
+using GivenFields = std::set<std::string>;
+
+GivenFields copy_omitted_fields(google::protobuf::Message& event, google::protobuf::Message& unchanged,
+                                const boost::json::object& typed) {
+  const EventKind& kind = *event_kind_of(*event.GetDescriptor());
+  if (encrypted_value_of(kind, event) != nullptr) clear_prices(kind, unchanged);
+  GivenFields given;
+  std::vector<const google::protobuf::FieldDescriptor*> omitted;
+  for (int index = 0; index < kind.type->field_count(); ++index) {
+    const google::protobuf::FieldDescriptor& field = *kind.type->field(index);
+    if (!is_omitted(event, field, typed))
+      given.insert(json_name(field));
+    else if (field_option(field).default_() != v1::FieldOption::NOTHING)
+      omitted.push_back(&field);
+  }
+  event.GetReflection()->SwapFields(&event, &unchanged, omitted);
+  return given;
+}
+
+/// Returns 0 on an overflow, which the rules then refuse.
+template <typename Entry>
+std::int64_t total_in(const google::protobuf::RepeatedPtrField<Entry>& entries,
+                      std::int64_t (Entry::*amount)() const = &Entry::weight_centicarats) {
+  std::int64_t total = 0;
+  for (const Entry& entry : entries)
+    if (__builtin_add_overflow(total, (entry.*amount)(), &total)) return 0;
+  return total;
+}
+
+void align_amounts(const StateReader& state, const v1::CertificateRecord& certificate, const GivenFields& given,
+                   v1::CorrectCertificate& event) {
+  if (!given.contains("carats")) {
+    if (given.contains("hs"))
+      event.set_weight_centicarats(total_in(event.hs_lines()));
+    else if (given.contains("sources") && !event.sources().empty() &&
+             !(given.contains("allocated") && event.allocated()))
+      event.set_weight_centicarats(total_in(event.sources()));
+    else if (!event.notes().empty())
+      event.set_weight_centicarats(total_in(event.notes()));
+  }
+  if (given.contains("hs") && !given.contains("usd"))
+    event.set_value_cents(total_in(event.hs_lines(), &v1::HsLine::value_cents));
+  const std::int64_t weight = event.weight_centicarats();
+  if (!given.contains("hs") && event.hs_lines_size() == 1) {
+    event.mutable_hs_lines(0)->set_weight_centicarats(weight);
+    event.mutable_hs_lines(0)->set_value_cents(event.value_cents());
+  }
+  if (weight == certificate.weight_centicarats()) return;
+  if (!given.contains("sources") && event.sources_size() == 1) event.mutable_sources(0)->set_weight_centicarats(weight);
+  if (given.contains("notes") || certificate.basis() != v1::BASIS_PRODUCTION) return;
+  if (const auto note = ledger::find_export_note(ledger::Transaction(state), certificate);
+      note && note->sources_size() == 1) {
+    *event.mutable_notes() = note->sources();
+    event.mutable_notes(0)->set_weight_centicarats(weight);
+  }
+}
+
+ledger::OriginSet origins_removed_from_sources(const StateReader& state, const v1::CertificateRecord& certificate) {
+  ledger::OriginSet removed;
+  for (const v1::Source& source : certificate.sources())
+    if (const auto import = ledger::Transaction(state).find<v1::CertificateRecord>(source.number()))
+      removed.known.insert(import->removed_origins().begin(), import->removed_origins().end());
+  removed.has_unknown = removed.known.erase("unknown") > 0;
+  return removed;
+}
+
+/// Returns true if the user asks for nothing else than the origins of corrected sources.
+bool gives_no_detail(GivenFields given) {
+  for (const char* name : {"number", "cause", "corrections", "revision", "revive"}) given.erase(name);
+  return given.empty();
+}
+
+/// Resolves the printed numbers of the sources as for a new re-export, and keeps any further origins that were
+/// declared. An origin that the sources have lost is dropped only if the origins change anyway, because a removal can
+/// need further signatures.
+void follow_sources(const StateReader& state, std::string_view party, const v1::CertificateRecord& certificate,
+                    const GivenFields& given, v1::CorrectCertificate& event) {
+  v1::CertificateIssue issue;
+  *issue.mutable_sources() = certificate.sources();
+  const auto earlier = facts::origins_of_sources(state, issue);
+  *issue.mutable_sources() = event.sources();
+  if (given.contains("sources"))
+    issue = facts::resolve_numbers_in(state, make_event(issue), party).event.certificate_issue();
+  *event.mutable_sources() = issue.sources();
+  auto origins = facts::origins_of_sources(state, issue);
+  if (given.contains("origins") || !earlier || !origins) return;
+  // A mixed re-export of an early rules version could state no origins, so it has none to keep.
+  const bool has_stated_origins = certificate.unknown_origin() || !ledger::origins_of(certificate).known.empty();
+  const bool corrects_other_detail = has_stated_origins && !given.contains("sources") && !gives_no_detail(given);
+  const ledger::OriginSet lost = origins_removed_from_sources(state, certificate).without(*origins);
+  origins->add(ledger::origins_of(certificate).without(*earlier));
+  if (*origins != ledger::origins_of(certificate)) origins = origins->without(lost);
+  // The origins of an allocated re-export are the trader's declaration, which no change of sources takes back.
+  if (certificate.allocated() || corrects_other_detail) origins->add(ledger::origins_of(certificate));
+  event.mutable_origins()->Assign(origins->known.begin(), origins->known.end());
+  if (!given.contains("unknown_origin")) event.set_unknown_origin(origins->has_unknown);
+}
+
+/// Returns true if the event changes what the allocation depended on, and does not bring other sources.
+bool outdates_allocation(const v1::CertificateRecord& certificate, const GivenFields& given,
+                         const v1::CorrectCertificate& event) {
+  const auto is_same = [](const v1::Source& a, const v1::Source& b) {
+    return a.number() == b.number() && a.weight_centicarats() == b.weight_centicarats();
+  };
+  if (given.contains("sources") && !std::ranges::equal(event.sources(), certificate.sources(), is_same)) return false;
+  return event.weight_centicarats() != certificate.weight_centicarats() ||
+         event.issue_day() < certificate.issue_day() ||
+         !ledger::origins_of(certificate).without(ledger::listed_origins(event)).empty() ||
+         !ledger::holds_its_sources(certificate);
+}
+
+/// Returns true if the receipt repeats a figure that the event changes, and has no finding of its own in any of them.
+bool receipt_repeats_mistake(const v1::CertificateRecord& certificate, const v1::CorrectCertificate& event) {
+  bool repeats = false;
+  bool differs = false;
+  const auto compare = [&](std::int64_t declared, std::int64_t corrected, std::int64_t received) {
+    if (corrected != 0 && corrected != declared && corrected != received)
+      (received == declared ? repeats : differs) = true;
+  };
+  compare(certificate.weight_centicarats(), event.weight_centicarats(), certificate.received_centicarats());
+  compare(certificate.parcels(), event.parcels(), certificate.received_parcels());
+  const bool has_own_value = certificate.received_values_size() != 1 ||
+                             certificate.received_values(0).commitment() != certificate.declared_value().commitment();
+  // One encrypted value for all deliveries would move the supplements into the receipt's quarter.
+  if (certificate.received_values_size() > 1 && event.value_cents() != certificate.value_cents()) return false;
+  // Amounts that do not open are all 0, and cannot be compared.
+  if (certificate.value_cents() == 0 && event.value_cents() != 0 && has_own_value) return false;
+  compare(certificate.value_cents(), event.value_cents(), certificate.received_value_cents());
+  return repeats && !differs;
+}
+
+void restate_certificate(const StateReader& state, std::string_view party, const boost::json::object& typed,
+                         v1::CorrectCertificate& event) {
+  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(event.number());
+  if (!certificate) return;
+  v1::CorrectCertificate unchanged = ledger::restatement_of(*certificate);
+  const GivenFields given = copy_omitted_fields(event, unchanged, typed);
+  if (given.contains("origins") && !given.contains("unknown_origin")) event.clear_unknown_origin();
+  if (event.importer() != certificate->importer() && !given.contains("importer_trader")) event.clear_importer_trader();
+  if (!certificate->printed_number().empty() && !given.contains("ship_date")) event.set_ship_day(event.issue_day());
+  align_amounts(state, *certificate, given, event);
+  follow_sources(state, party, *certificate, given, event);
+  if (given.contains("sources") && !event.sources().empty() && !given.contains("allocated")) event.clear_allocated();
+  if (event.allocated() && outdates_allocation(*certificate, given, event)) event.clear_sources();
+  if (!given.contains("with_receipt") && !event.has_encrypted_value() && ledger::is_confirmed(*certificate))
+    event.set_with_receipt(receipt_repeats_mistake(*certificate, event));
+}
+
+void restate_trade_note(const ledger::Transaction& records, const boost::json::object& typed, v1::CorrectNote& event) {
+  auto note = records.find<v1::TradeNoteRecord>(event.id());
+  if (!note) return;
+  v1::CorrectNote unchanged;
+  unchanged.set_corrections(note->corrections());
+  if (note->cancelled())
+    if (const auto cancellation = records.find<v1::CorrectionRecord>(note->last_correction()))
+      note = cancellation->before().note();
+  unchanged.set_licence(note->licence());
+  unchanged.set_weight_centicarats(note->weight_centicarats());
+  unchanged.set_mined_day(note->mined_day());
+  unchanged.set_warranty_digest(note->warranty_digest());
+  *unchanged.mutable_sources() = note->sources();
+  const GivenFields given = copy_omitted_fields(event, unchanged, typed);
+  if (!given.contains("carats") && !event.sources().empty()) event.set_weight_centicarats(total_in(event.sources()));
+  if (!given.contains("sources") && event.sources_size() == 1)
+    event.mutable_sources(0)->set_weight_centicarats(event.weight_centicarats());
+}
+
+}  // namespace
+
+v1::CorrectReceipt restated_receipt(const v1::CertificateRecord& certificate, const std::string& supplement) {
+  v1::CorrectReceipt event;
+  event.set_corrections(certificate.corrections());
+  event.set_supplement(supplement);
+  if (supplement.empty()) {
+    event.set_weight_centicarats(certificate.received_centicarats());
+    event.set_value_cents(certificate.received_value_cents());
+    event.set_parcels(certificate.received_parcels());
+    event.set_receipt_day(certificate.receipt_day());
+  } else if (const v1::Delivery* delivery = ledger::find_delivery(certificate, supplement)) {
+    event.set_weight_centicarats(delivery->weight_centicarats());
+    event.set_value_cents(delivery->value_cents());
+    event.set_parcels(delivery->parcels());
+    event.set_receipt_day(delivery->receipt_day());
+  } else {
+    event.set_cancel(true);
+  }
+  return event;
+}
+
+std::optional<v1::Event> complete_restatement(const StateReader& state, std::string_view party, const v1::Event& event,
+                                              const boost::json::object& typed) {
+  if (!event.has_other()) return std::nullopt;
+  if (v1::CorrectCertificate amendment; event.other().UnpackTo(&amendment)) {
+    restate_certificate(state, party, typed, amendment);
+    return make_event(amendment);
+  }
+  const ledger::Transaction records(state);
+  if (v1::CorrectNote note; event.other().UnpackTo(&note)) {
+    restate_trade_note(records, typed, note);
+    return make_event(note);
+  }
+  v1::CorrectReceipt receipt;
+  if (!event.other().UnpackTo(&receipt)) return std::nullopt;
+  v1::CorrectReceipt unchanged = restated_receipt(
+      records.find<v1::CertificateRecord>(receipt.number()).value_or(v1::CertificateRecord()), receipt.supplement());
+  copy_omitted_fields(receipt, unchanged, typed);
+  return make_event(receipt);
+}
+
+Result<void> check_filled_importer(const StateReader& proven, const v1::Event& completed,
+                                   const boost::json::object& typed) {
+  v1::CorrectCertificate event;
+  // An import keeps only the names of the typed fields.
+  const bool is_typed = typed.contains("importer") && !typed.at("importer").is_null();
+  if (!completed.other().UnpackTo(&event) || is_typed || event.importer().empty()) return {};
+  const auto certificate = ledger::Transaction(proven).find<v1::CertificateRecord>(event.number());
+  if (certificate && certificate->importer() == event.importer()) return {};
+  return fail(
+      Reason::UNAVAILABLE, "importer",
+      "the node named an importer that the certificate's proof does not confirm, so the value was not encrypted",
+      "Try again, or state the importer.");
+}
+
+}  // namespace kimberlite::prepare

@@ -1,0 +1,61 @@
+// Encrypts the prices in an event before it is signed. All clients prepare an event in three steps:
+//
+// 1. complete() and the warnings read a RevealedState, so they work in plaintext on every network.
+// 2. encrypt_prices() turns the result into the event to sign.
+// 3. The dry run applies that event to the real state.
+//
+// Run steps 1 and 2 only on the signer's own machine or its government's node. Thread-safe if the state reader and the
+// opener are.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "kimberlite/v1/event.pb.h"
+#include "proto/base/error.h"
+#include "proto/base/types.h"
+#include "proto/confidential/value.h"
+#include "proto/state/state_reader.h"
+
+namespace kimberlite::prepare {
+
+/// Returns true if the network has confidential values.
+bool has_confidential_values(const StateReader& state);
+
+struct Encrypted {
+  v1::Event event;        ///< The event to sign, which has no plaintext price.
+  std::string seed = {};  ///< The seed of its encrypted value, or empty if none was added or opened.
+  /// The path of a price that was removed because the event cannot carry an encrypted one, or "". Tell the user. A
+  /// price that only repeats the declared value is removed without notice.
+  std::string dropped_field = {};
+  std::string first_seed = {};  ///< The seed of the `first_value` of a `correct.receipt`, or empty.
+
+  /// Returns the seeds that are not empty, by the commitments of their values.
+  [[nodiscard]] std::map<std::string, std::string> seeds() const;
+};
+
+/// The inputs of encrypt_prices().
+struct EncryptionContext {
+  /// The real state. A client must verify the viewing keys in it, because a false key would receive the price.
+  const StateReader& state;
+  TimeMs ledger_time;
+  std::string_view chain_id;  ///< 32 bytes.
+  std::string party;          ///< The signer's participant.
+  ValueOpener open;           ///< Opens the values that the signer may read.
+};
+
+/// Moves the prices of a completed event into its encrypted value. A receipt repeats the declared value if that opens
+/// and has the same amount. Returns the event unchanged on a network with plaintext values, or if it has no prices and
+/// needs none.
+///
+/// A correction that states the same amounts, or none, keeps the commitment, so that it books nothing. It copies the
+/// declared value, which need not open, and `correct.receipt` omits its value. For a new importer, the same seed is
+/// sealed again. A seed is never used for other amounts. The importer of a `correct.certificate` receives the price,
+/// so a client must never fill it in from an unverified record.
+///
+/// Fails with BAD_AMOUNT or HS_SUM_MISMATCH as the rules do for plaintext, with MISSING_FIELD if the event has no
+/// value, and with UNKNOWN_CERTIFICATE, REPLACEMENT_DIFFERS or VALUE_NOT_ENCRYPTED (both forms of the value).
+Result<Encrypted> encrypt_prices(const EncryptionContext& context, const v1::Event& event);
+
+}  // namespace kimberlite::prepare

@@ -1,0 +1,274 @@
+#include "node/prepare/on_ledger.h"
+
+#include <google/protobuf/message.h>
+
+#include <absl/strings/str_cat.h>
+#include <algorithm>
+#include <array>
+#include <ranges>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "kimberlite/v1/corrections.pb.h"
+#include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/recording.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/stock.pb.h"
+#include "node/facts/phase.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/verdicts/certificate_ids.h"
+#include "node/ledger/corrections/draws.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "node/ledger/lookups/recordings.h"
+#include "node/ledger/transaction.h"
+#include "node/prepare/empty_field.h"
+#include "node/prepare/stock/write_offs.h"
+#include "proto/base/reason.h"
+#include "proto/messages/event.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::prepare {
+namespace {
+
+namespace json = boost::json;
+
+constexpr std::string_view kReceipt = "receipt.confirm";
+constexpr std::string_view kRecord = "cert.record";
+constexpr std::string_view kPrintedReceipt = "receipt.record";
+constexpr std::string_view kContradictsIssued = "contradicts_issued";
+constexpr std::string_view kSeveralDeliveries = "several_deliveries";
+/// The events whose fields are all stored in the certificate's record.
+constexpr auto kComparableEvents =
+    std::to_array<std::string_view>({"cert.issue", "cert.ship", "cert.arrive", kReceipt, kRecord, "cert.amend_record",
+                                     "cert.void_record", "cert.attest", "cert.contest", "cert.answer_contest",
+                                     kPrintedReceipt, "cert.void", "cert.lost", "cert.replace", "receipt.refuse"});
+
+/// Returns the name of the certificate field that stores an event field. Received figures have fields of their own.
+std::string name_in_record(std::string_view event, const std::string& name) {
+  if (name == "body")
+    return event == kReceipt ? "receiving_body" : event == kRecord ? "recording_body" : "issuing_body";
+  if (event == kRecord && name == "number") return "printed_number";
+  if (event == kPrintedReceipt && name == "scan_digest") return "receipt_digest";
+  const bool is_received =
+      (event == kReceipt || event == kPrintedReceipt) && (name == "carats" || name == "usd" || name == "parcels");
+  return is_received ? "received_" + name : name;
+}
+
+/// Returns false for the date of a shipment or receipt under the older rules versions, which stored none.
+bool is_stored(const v1::CertificateRecord& certificate, std::string_view name) {
+  if (name == "ship_date") return certificate.ship_day() != 0;
+  return name != "receipt_date" || certificate.receipt_day() != 0;
+}
+
+/// Returns true if only the history stores the field.
+bool is_kept_in_history(std::string_view event, std::string_view name) {
+  if (name == "late_cause") return event != "cert.issue" && event != kRecord;
+  return name == "cause" || name == "duplicate_cause" || name == "text";
+}
+
+/// Returns true if a later event has undone the event.
+bool is_undone(const v1::CertificateRecord& certificate, std::string_view event) {
+  if (event == "cert.attest") return certificate.vouched_by() != v1::VOUCHER_EXPORTER;
+  if (event == "cert.contest") return !certificate.has_contest();
+  return event == kRecord && certificate.state() == v1::CERTIFICATE_STATE_VOIDED;
+}
+
+/// Returns the origins that the event gives its certificate.
+ledger::OriginSet origins_after(const v1::Event& event, const v1::CertificateRecord& certificate) {
+  ledger::OriginSet origins = ledger::origins_of(certificate);
+  if (event.has_certificate_issue()) {
+    // Only a rules version that stores a list of origins takes them from the sources.
+    const v1::CertificateIssue& issue = event.certificate_issue();
+    if (issue.allocated() && !states_origin(issue)) return {origins.known, true};
+    if (issue.basis() != v1::BASIS_REEXPORT || states_origin(issue) || ledger::listed_origins(certificate).empty())
+      return ledger::origins_of(issue);
+  } else if (v1::CertificateRecordPrinted printed; event.other().UnpackTo(&printed)) {
+    origins = ledger::listed_origins(printed);
+    origins.has_unknown = origins.has_unknown || origins.known.empty();
+  } else if (v1::CertificateAmendRecord amendment; event.other().UnpackTo(&amendment)) {
+    if (!amendment.origins().empty()) origins.known = ledger::listed_origins(amendment).known;
+    origins.has_unknown = origins.has_unknown || amendment.unknown_origin();
+  }
+  return origins;
+}
+
+/// Removes the dollars from two lists of goods lines, unless both have them.
+void drop_unknown_prices(json::value& typed, json::value& kept) {
+  const auto has_prices = [](const json::value& lines) {
+    return std::ranges::all_of(lines.get_array(),
+                               [](const json::value& line) { return line.get_object().contains("usd"); });
+  };
+  if (has_prices(typed) && has_prices(kept)) return;
+  for (json::value* lines : {&typed, &kept})
+    for (json::value& line : lines->get_array()) line.get_object().erase("usd");
+}
+
+/// Returns true if an empty value in the field states that the certificate has none. A cause describes no certificate.
+bool can_state_none(const google::protobuf::FieldDescriptor& field) {
+  return (field.is_repeated() || field.cpp_type() == google::protobuf::FieldDescriptor::CPPTYPE_STRING) &&
+         field_option(field).default_() == v1::FieldOption::NOTHING && !json_name(field).ends_with("cause");
+}
+
+/// Returns EarlierEvent::why for the signer's own certificate.
+std::string_view conflict_with_issued(const v1::CertificateRecord& certificate) {
+  if (facts::is_in_phase(certificate, {facts::kUnused})) return {};
+  return facts::is_in_phase(certificate, {facts::kUnshipped}) ? kContradictsIssued : "contradicts_used";
+}
+
+/// Returns EarlierEvent::why for the signer's own receipt.
+std::string_view conflict_with_receipt(const v1::CertificateRecord& certificate) {
+  const bool is_short = certificate.state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT;
+  return is_short || !certificate.supplements().empty() ? kSeveralDeliveries : std::string_view();
+}
+
+/// Returns EarlierEvent::remedy for an entry that the signer made, under the rules versions with corrections.
+std::string_view remedy_for_entry(std::string_view kind, const v1::CertificateRecord& certificate,
+                                  const Comparison& comparison) {
+  const bool is_receipt = kind == kReceipt || kind == kPrintedReceipt;
+  if (!is_receipt && kind != "cert.issue" && kind != "cert.ship" && kind != kRecord) return {};
+  const auto& type = is_receipt ? *v1::CorrectReceipt::descriptor() : *v1::CorrectCertificate::descriptor();
+  const auto can_change = [&](const Difference& one) {
+    return one.field == "origin" || (one.field != "cause" && field_named(type, one.field) != nullptr);
+  };
+  if (!ledger::holds_its_sources(certificate) || std::ranges::none_of(comparison.differences, can_change) ||
+      std::ranges::count(comparison.differences, "basis", &Difference::field) > 0)
+    return {};
+  return is_receipt ? "correct.receipt" : "correct.certificate";
+}
+
+Comparison compare_event_fields(const EventContent& event, const json::object& typed,
+                                const v1::CertificateRecord& certificate, const v1::HistoryLine& line) {
+  const std::string_view kind = event.kind->name;
+  auto event_fields = with_typed_zeros(*event.message, typed);
+  auto record = message_to_json(certificate);
+  const bool is_confidential = certificate.has_declared_value();
+  if (is_confidential && event_fields.contains("hs") && record.contains("hs"))
+    drop_unknown_prices(event_fields.at("hs"), record.at("hs"));
+  // Equal amounts have different encrypted values, so only opened amounts are compared.
+  const bool is_encrypted = event_fields.erase("encrypted_value") > 0;
+  Comparison result;
+  for (int index = 0; index < event.kind->type->field_count(); ++index) {
+    const auto& field = *event.kind->type->field(index);
+    const std::string name = json_name(field);
+    // The user did not choose allocated sources, and a correction may have named the true ones since.
+    if (name.contains("origin") || (event_fields.contains("allocated") && (name == "sources" || name == "allocated")))
+      continue;
+    const json::value* value = event_fields.if_contains(name);
+    const json::value* kept = record.if_contains(name_in_record(kind, name));
+    const bool is_hidden_price = is_confidential && field_option(field).price();
+    if (is_hidden_price && value == nullptr && is_encrypted) continue;
+    if (value == nullptr && field_option(field).default_() == v1::FieldOption::AS_DECLARED)
+      value = record.if_contains(name);
+    if (value == nullptr && kept != nullptr && can_state_none(field) && !is_omitted(*event.message, field, typed))
+      result.compare(name, "", json_text(*kept));
+    if (value == nullptr) continue;
+    const bool is_zero = event_fields.contains(name) && is_empty(*event.message, field);
+    if (!is_stored(certificate, name) || (is_hidden_price && kept == nullptr && !is_zero))
+      result.uncompared.insert(name);
+    else if (!is_kept_in_history(kind, name))
+      result.compare(name, json_text(*value), kept != nullptr ? json_text(*kept) : is_hidden_price ? "encrypted" : "");
+    // A later import of the same row may add the reason for a delay, which the earlier event did not need.
+    else if (!has_cause(line, json_text(*value)) && (name != "late_cause" || !line.cause().empty()))
+      result.compare(name, json_text(*value), line.cause());
+  }
+  return result;
+}
+
+}  // namespace
+
+bool EarlierEvent::explains(std::string_view reason) const {
+  constexpr std::array kRepeatReasons{Reason::DUPLICATE_NUMBER, Reason::ALREADY_CONFIRMED, Reason::WRONG_STATE,
+                                      Reason::EXISTS_ALREADY};
+  return !comparison.differences.empty() &&
+         std::ranges::any_of(kRepeatReasons, [&](Reason one) { return reason_name(one) == reason; });
+}
+
+Explanation EarlierEvent::explain(const Explanation& message) const {
+  if (why == kSeveralDeliveries)
+    return {absl::StrCat("the row differs from the total received for ", id, " in ", comparison.describe()),
+            absl::StrCat(note,
+                         "If the row is one of several deliveries, remove it, and record any new delivery with "
+                         "`kimberlite supplement ",
+                         id, "`. Otherwise, correct the row",
+                         remedy.empty() ? "." : ", or the ledger with `kimberlite correct receipt " + id + "`.")};
+  if (!remedy.empty())
+    return {absl::StrCat("the row differs from your entry for ", id, " in ", comparison.describe()),
+            absl::StrCat(note, advice_to_correct(remedy, id),
+                         why.empty() ? "" : " Use a new number only if these are other goods.")};
+  if (!why.empty())
+    return {absl::StrCat("the row differs from your certificate ", id, " in ", comparison.describe()),
+            absl::StrCat(why == kContradictsIssued
+                             ? "Correct the row. If the certificate is wrong, void it with `kimberlite void` "
+                               "before you issue another. Otherwise, use"
+                             : "Correct or remove the row, because the certificate can no longer be voided. Use",
+                         " a new number only if these are other goods.")};
+  Explanation extended = message;
+  extended.add_remedy(absl::StrCat("The row differs from the ledger in ", comparison.describe(),
+                                   ". Check the number, then correct or remove the row."));
+  return extended;
+}
+
+EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, std::string_view party,
+                            const json::object& typed) {
+  if (event.other().Is<v1::StockWriteOff>() && facts::is_in_force(state, RulesFeature::kCorrections)) {
+    v1::StockWriteOff write_off;
+    facts::resolve_numbers_in(state, event, party).event.other().UnpackTo(&write_off);
+    return find_write_off(state, party, write_off);
+  }
+  if (std::ranges::find(kComparableEvents, event_name(event)) == kComparableEvents.end()) return {};
+  const v1::Event resolved = facts::resolve_numbers_in(state, event, party).event;
+  const auto content = open_event(resolved);
+  if (!content) return {};
+  const std::string_view kind = content->kind->name;
+  const ledger::Transaction records(state);
+  const auto find_in = [&](const std::string& id) -> EarlierEvent {
+    const auto certificate = records.find<v1::CertificateRecord>(id);
+    if (!certificate || is_undone(*certificate, kind)) return {};
+    const auto history = std::views::reverse(certificate->history());
+    const auto line = std::ranges::find(history, kind, &v1::HistoryLine::event);
+    if (line == history.end()) return {};
+    Comparison comparison = compare_event_fields(*content, typed, *certificate, *line);
+    comparison.compare("origin", origins_after(resolved, *certificate).to_string(),
+                       ledger::origins_of(*certificate).to_string());
+    std::string_view why;
+    if (resolved.has_certificate_issue() && certificate->exporter() == party) why = conflict_with_issued(*certificate);
+    if ((kind == kReceipt || kind == kPrintedReceipt) && line->by() == party) why = conflict_with_receipt(*certificate);
+    const bool can_correct = line->by() == party && facts::is_in_force(state, RulesFeature::kCorrections);
+    const std::string_view remedy = can_correct ? remedy_for_entry(kind, *certificate, comparison) : "";
+    return {true, std::move(comparison), id, why, remedy, note_on_corrections(*certificate)};
+  };
+  const std::string number = event_certificate_number(resolved);
+  if (kind != kRecord) return find_in(number);
+  const v1::RecordingsRecord recordings = ledger::recordings_of(records, number);
+  EarlierEvent best;
+  for (const v1::Recording& entry : recordings.entries()) {
+    EarlierEvent found = entry.importer() == party ? find_in(entry.id()) : EarlierEvent();
+    if (found.exists && !best.is_same()) best = std::move(found);
+  }
+  return best;
+}
+
+bool has_cause(const v1::HistoryLine& line, const std::string& cause) {
+  return cause.empty() || absl::StrCat("; ", line.cause(), "; ").contains(absl::StrCat("; ", cause, "; "));
+}
+
+bool repeats_correction(const StateReader& state, const v1::Event& event) {
+  if (!event.has_certificate_correct()) return false;
+  const v1::CertificateCorrect& correction = event.certificate_correct();
+  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(correction.number());
+  const auto is_same_line = [](const v1::HsLine& a, const v1::HsLine& b) {
+    return a.code() == b.code() && a.weight_centicarats() == b.weight_centicarats() &&
+           a.value_cents() == b.value_cents();
+  };
+  const auto is_this_correction = [&](const v1::HistoryLine& line) {
+    return line.event() == event_name(event) && line.cause() == correction.cause();
+  };
+  return certificate && certificate->has_declared_value() && certificate->value_cents() != 0 &&
+         certificate->value_cents() == correction.value_cents() &&
+         certificate->weight_centicarats() == correction.weight_centicarats() &&
+         std::ranges::equal(certificate->hs_lines(), correction.hs_lines(), is_same_line) &&
+         std::ranges::any_of(certificate->history(), is_this_correction);
+}
+
+}  // namespace kimberlite::prepare

@@ -1,0 +1,594 @@
+#include "node/prepare/request/completion_request.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+#include <map>
+#include <memory>
+#include <utility>
+
+#include "kimberlite/v1/state.pb.h"
+#include "kimberlite/v1/stock.pb.h"
+#include "node/facts/rules_view.h"
+#include "node/facts/state_view.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/state_key.h"
+#include "node/prepare/advice.h"
+#include "node/prepare/completion.h"
+#include "node/prepare/corrections/blocking_reexports.h"
+#include "node/prepare/corrections/defaults.h"
+#include "node/prepare/corrections/filled_price.h"
+#include "node/prepare/corrections/review.h"
+#include "node/prepare/dry_run.h"
+#include "node/prepare/empty_field.h"
+#include "node/prepare/encryption.h"
+#include "node/prepare/on_ledger.h"
+#include "node/prepare/rows/cancelled_rows.h"
+#include "node/prepare/rows/corrected_lines.h"
+#include "node/prepare/rows/paper_history.h"
+#include "node/prepare/rows/recorded_lines.h"
+#include "node/prepare/rows/undrawn_exports.h"
+#include "node/prepare/rows/usual_in_file.h"
+#include "node/prepare/rows/write_off_lines.h"
+#include "node/prepare/stock/allocator.h"
+#include "node/prepare/stock/declared_lots.h"
+#include "node/prepare/warnings/connection_warnings.h"
+#include "node/prepare/warnings/quorum_warning.h"
+#include "node/prepare/warnings/trader_warnings.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/encoding.h"
+#include "proto/base/formats.h"
+#include "proto/base/json_object.h"
+#include "proto/base/stale_node.h"
+#include "proto/messages/event.h"
+#include "proto/messages/strict.h"
+#include "proto/text/error_json.h"
+#include "proto/text/event_json.h"
+
+namespace kimberlite::prepare {
+namespace {
+
+namespace json = boost::json;
+
+/// The preview of a single allocation counts this many lots beyond those that it takes.
+constexpr std::size_t kPreviewedLotsMax = 50;
+
+/// Converts the path of a field in an event's message, such as "hs_lines[0].value_cents", to "hs[0].usd".
+std::string typed_path(const EventKind& kind, const std::string& field) {
+  return json_field_path("events[0]." + kind.path + "." + field);
+}
+
+std::unique_ptr<google::protobuf::Message> copy_of(const EventContent& event) {
+  std::unique_ptr<google::protobuf::Message> message(event.message->New());
+  message->CopyFrom(*event.message);
+  return message;
+}
+
+v1::Event event_without_prices(const EventContent& event) {
+  const auto message = copy_of(event);
+  clear_prices(*event.kind, *message);
+  return make_event(*message);
+}
+
+/// Adds the flags that the user set to false, and the fields that the user cleared in a correction. A client that is
+/// given the event would otherwise fill them in.
+json::object with_cleared_fields(json::object event, const json::object& typed) {
+  const std::string action = text_at(event, "action");
+  const bool is_amendment = is_correct_event(action) || action == "ban.amend";
+  // A row's plan can replace its event with one that has other fields.
+  if (!is_amendment && action != text_at(typed, "action")) return event;
+  for (const auto& [name, value] : typed) {
+    const bool is_cleared = json_text(value).empty() || (name == "corrections" && value == json::value(0));
+    if (value == json::value(false) || (is_amendment && is_cleared)) event.emplace(name, value);
+  }
+  return event;
+}
+
+/// Returns the event as JSON in which a typed 0 stays, so that completing it again does not fill in a default.
+json::object completed_to_json(const v1::Event& event, const json::object& typed) {
+  const auto content = open_event(event);
+  if (!content) return event_to_json(event);
+  json::object object{{"action", content->kind->name}};
+  for (auto& [name, value] : with_typed_zeros(*content->message, typed)) object[name] = std::move(value);
+  return with_cleared_fields(std::move(object), typed);
+}
+
+const PrintedRow* printed_row_in(const TypedEvent& one) {
+  return one.row && one.row->facts.printed ? &*one.row->facts.printed : nullptr;
+}
+
+bool states_a_price(const TypedEvent& one) {
+  const auto has_price = [](const Result<v1::Event>& event) {
+    if (!event) return false;
+    const auto content = open_event(*event);
+    return content && !find_plaintext_price(*content->kind, *content->message).empty();
+  };
+  const PrintedRow* printed = printed_row_in(one);
+  if (one.row && one.row->facts.stated) {
+    const v1::CertificateRecord& stated = *one.row->facts.stated;
+    const auto is_priced = [](const auto& goods) { return goods.value_cents() != 0; };
+    if (is_priced(stated) || std::ranges::any_of(stated.hs_lines(), is_priced)) return true;
+  }
+  return has_price(one.event) || (printed != nullptr && has_price(printed->record));
+}
+
+/// Adds the details of each row to its event. Fails with BAD_REQUEST.
+Result<void> add_rows(const json::value& rows, CompletionRequest& request) {
+  if (!request.dry_run_key)
+    return fail(Reason::BAD_REQUEST, "rows", "the rows of a register need a dry run", R"(Add "try": true.)");
+  if (!rows.is_array() || rows.get_array().size() != request.events.size())
+    return fail(Reason::BAD_REQUEST, "rows", "expected a list with one object for each event");
+  for (std::size_t at = 0; at < request.events.size(); ++at) {
+    TypedEvent& one = request.events[at];
+    const std::string place = "rows[" + std::to_string(at) + "]";
+    TRY_ASSIGN(one.row, parse_row_details(rows.get_array()[at], place));
+    if (printed_row_in(one) != nullptr && one.event && !one.event->has_receipt_confirm())
+      return fail(Reason::BAD_REQUEST, place, "only the row of a receipt.confirm event can have a printed certificate");
+  }
+  return {};
+}
+
+Result<void> add_cancelled(const json::value& numbers, CompletionRequest& request) {
+  const json::array* list = numbers.if_array();
+  if (list == nullptr || list->size() > kCompletedEventsMax || !std::ranges::all_of(*list, &json::value::is_string))
+    return fail(
+        Reason::BAD_REQUEST, "cancelled",
+        "expected a list of at most " + std::to_string(kCompletedEventsMax) + R"( numbers such as "BW-0002601")");
+  for (const json::value& number : *list) request.cancelled.emplace_back(number.get_string());
+  return {};
+}
+
+/// Completes the events of one request, in order.
+class RequestCompleter {
+ public:
+  RequestCompleter(const CompletionContext& context, const CompletionRequest& request)
+      : context_(context),
+        request_(request),
+        now_(context.status.ledger_time),
+        is_confidential_(has_confidential_values(context.state)),
+        repeats_(context.tables, request.events.size()),
+        traders_(context.list_records),
+        allocator_(context.tables) {
+    allocator_.require_height(context.status.height);
+    if (const auto record = revealed_.get("key/" + request.key)) signer_.ParseFromString(*record);
+    party_ = is_party_code(request.key) ? request.key : signer_.party();
+    std::vector<const v1::Event*> events;
+    for (const TypedEvent& one : request.events) {
+      const PrintedRow* printed = printed_row_in(one);
+      if (const Result<v1::Event>& stated = printed != nullptr ? printed->record : one.event)
+        events.push_back(&*stated);
+      if (one.event) recorded_.announce(*one.event);
+      if (one.event) corrected_.announce(*one.event);
+      if (one.event) write_offs_.announce(*one.event);
+      if (one.row) write_offs_.announce_ids(one.row->write_off_ids);
+    }
+    usual_in_request_ = usual_among(events);
+  }
+  RequestCompleter(const RequestCompleter&) = delete;
+  RequestCompleter& operator=(const RequestCompleter&) = delete;
+
+  [[nodiscard]] bool exposes_prices_to_host() const {
+    return is_confidential_ && !context_.host_party.empty() && context_.host_party != party_ &&
+           std::ranges::any_of(request_.events, states_a_price);
+  }
+
+  Result<json::object> entry_for(const TypedEvent& one) {
+    if (!one.row) return entry_for_event(one);
+    if (one.event) return entry_for_row(one, *one.row);
+    TRY_ASSIGN(json::object entry, entry_for_event(one));
+    entry["plan"] = plan_to_json({});
+    return entry;
+  }
+
+  [[nodiscard]] json::array warnings_about_cancelled() const {
+    std::vector<EventWarning> warnings;
+    for (const std::string& number : request_.cancelled)
+      if (auto warning = cancelled_row_warning(visible_, {party_, now_}, number))
+        warnings.push_back(*std::move(warning));
+    return warnings_to_json(warnings);
+  }
+
+ private:
+  /// Returns the entry for an event that is not completed, because nobody should sign it.
+  [[nodiscard]] json::object unsent_entry(const TypedEvent& one, std::string_view key, json::value why) const {
+    json::object entry{{"event", one.typed}, {"filled", json::array()}, {key, std::move(why)}};
+    if (is_confidential_ && one.event)
+      if (const auto content = open_event(*one.event)) entry["event"] = event_to_json(event_without_prices(*content));
+    add_to_json(Advice{}, entry);
+    return entry;
+  }
+
+  /// Returns the entry for a row of a register. REQUIRES: its event is well-formed.
+  Result<json::object> entry_for_row(TypedEvent one, RowDetails row) {
+    using Step = RowPlan::Step;
+    const std::string number = event_certificate_number(*one.event);
+    recorded_.bind_number(party_, *one.event);
+    const auto next_step = [&] { return plan_row(revealed_, now_, party_, *one.event, row.facts); };
+    RowPlan plan = next_step();
+    undrawn_.mark(visible_, party_, *one.event, plan);
+    if (plan.step == Step::kAttest || plan.step == Step::kSkip) {
+      TRY_ASSIGN(json::object entry, plan.step == Step::kSkip ? unsent_entry(one, "on_ledger", true)
+                                                              : entry_for_event({event_to_json(plan.attestation),
+                                                                                 plan.attestation, RowDetails()}));
+      entry["plan"] = plan_to_json(plan);
+      return entry;
+    }
+    std::optional<json::object> record;
+    if (plan.step == Step::kRecord && row.facts.printed) {
+      TRY_ASSIGN(record, entry_for_event({row.typed_record, row.facts.printed->record, RowDetails()}));
+      row.facts.has_made_record = true;
+      if (const json::value* refusal = record->if_contains("refusal")) {
+        json::object entry = unsent_entry(one, "refusal", *refusal);
+        entry["plan"] = plan_to_json({Step::kReject});
+        return entry;
+      }
+      if (RowPlan after = next_step(); after.step != Step::kSend) plan = std::move(after);
+    }
+    const bool is_left_out = plan.step == Step::kHold || plan.step == Step::kReject;
+    TRY_ASSIGN(json::object entry, is_left_out ? unsent_entry(one, "refusal", error_to_json(plan.cause))
+                                               : entry_for_listed_event(one, plan));
+    if (text_at(entry.at("event").get_object(), "number") != text_at(one.typed, "number") &&
+        event_certificate_number(*one.event) != number)
+      entry.at("filled").get_array().emplace_back("number");
+    if (record) entry["record"] = *std::move(record);
+    entry["plan"] = plan_to_json(plan);
+    return entry;
+  }
+
+  /// Returns the entry for a row's well-formed event. The rules would accept some events again, so it looks them up.
+  Result<json::object> entry_for_listed_event(const TypedEvent& one, RowPlan& plan) {
+    const auto claim = [&] {
+      return changes_recording(*one.event) && recorded_.claim(revealed_, party_, *one.event, one.typed);
+    };
+    const auto reject = [&](RowPlan rejection) {
+      plan = std::move(rejection);
+      return unsent_entry(one, "refusal", error_to_json(plan.cause));
+    };
+    const bool is_concerned = concerns_corrections(revealed_, party_, *one.event);
+    const LineMatch match = is_write_off_line(*one.event) ? write_offs_.match(revealed_, {party_, now_}, *one.event)
+                            : is_concerned                ? corrected_.match(revealed_, party_, *one.event, one.typed)
+                                                          : LineMatch();
+    const auto with_warning = [&](json::object result) {
+      if (match.warning) result.at("doubts").as_array().push_back(warnings_to_json({*match.warning}).at(0));
+      return result;
+    };
+    if (match.rejection) return reject(*match.rejection);
+    if (auto unfinished = unfinished_correction(pending_, now_, match.correction))
+      return reject(*std::move(unfinished));
+    if (claim() || match.is_on_ledger) {
+      plan.comparison.uncompared.merge(find_on_ledger(revealed_, *one.event, party_).comparison.uncompared);
+      return with_warning(unsent_entry(one, "on_ledger", true));
+    }
+    TRY_ASSIGN(json::object entry, entry_for_event(one, &plan));
+    if (entry.contains("refusal")) return entry;
+    // A client reports each row that it has signed as done, which a pending correction is not.
+    if (auto unfinished =
+            unfinished_correction(pending_, now_, corrected_.claim_accepted(revealed_, party_, *one.event))) {
+      unfinished->why = "needs_signatures";
+      unfinished->values.erase("correction");
+      unfinished->cause.message = Explanation("this correction needs further signatures, so a row cannot complete it",
+                                              "Send it as a single event.");
+      return reject(*std::move(unfinished));
+    }
+    claim();
+    return with_warning(std::move(entry));
+  }
+
+  /// If the event repeats one on the ledger, adds the result of comparing them to `plan`, unless that is null.
+  Result<json::object> entry_for_event(const TypedEvent& one, RowPlan* plan = nullptr) {
+    if (!one.event) return unsent_entry(one, "refusal", error_to_json(one.event.error()));
+    const Office office{.holder = signer_.holder(),
+                        .day = request_.day,
+                        .recorded_day = one.row ? one.row->day : std::nullopt,
+                        .party = party_};
+    Completed completed = complete(revealed_, now_, office, *one.event, one.typed);
+    const std::optional<Allocation> allocation = allocate(completed);
+    json::array filled;
+    for (const auto& field : completed.filled) filled.emplace_back(field.key());
+    Advice advice =
+        advise({.state = revealed_,
+                .signer = {party_, now_, request_.keeps_consignee_name || (one.row && one.row->keeps_consignee_name)},
+                .usual = [this](const std::string& exporter) { return usual_for(exporter); },
+                .audience = audience(),
+                .whole_state = &pending_,
+                .is_weight_copied = completed.filled.contains("carats"),
+                .repeats = &repeats_,
+                .traders = &traders_,
+                .lots = &lots_},
+               completed.event);
+    if (one.row && end_of_paper_history(visible_, party_, completed.event)) stop_if_counted_twice(advice);
+    if (!one.row)
+      if (auto similar = write_offs_.check_single({party_, now_}, completed.event))
+        advice.warnings.push_back(*std::move(similar));
+    if (auto warning = warning_about_quorum(completed.event)) advice.warnings.push_back(*std::move(warning));
+    json::object entry{{"event", completed_to_json(completed.event, one.typed)}, {"filled", std::move(filled)}};
+    // The zeros of an allocation that could not read the tables would pass for an empty stock.
+    if (allocation && (!allocation->refusal || allocation->refusal->reason != Reason::UNAVAILABLE)) {
+      entry["allocation"] = to_json(*allocation);
+      std::ranges::move(warnings_about(*allocation), std::back_inserter(advice.warnings));
+    }
+    add_to_json(advice, entry);
+
+    const Result<v1::Event> to_sign = is_confidential_ ? encrypt(completed.event, one.typed, entry) : completed.event;
+    if (one.row && repeats_correction(revealed_, completed.event)) {
+      entry["on_ledger"] = true;
+      return entry;
+    }
+    const CorrectionReader corrections{pending_, revealed_, now_};
+    const bool reviews = request_.dry_run_key && involves_correction(completed.event) &&
+                         facts::is_in_force(pending_, RulesFeature::kCorrections);
+    if (const auto repeated = reviews ? corrections.repeated_by(completed.event, signer_, one.typed) : std::nullopt) {
+      entry["on_ledger"] = true;
+      entry["correction"] = review_to_json(*repeated);
+      return entry;
+    }
+    // A register leaves a stopped row out, so later rows must not see its effects.
+    const bool is_left_out = one.row && !advice.stops.empty();
+    // The reader of a register has already turned its cells into codes, so they do not show what the user typed.
+    Result<void> outcome = check_no_name_converted(advice.warnings, one.row ? json::object() : one.typed);
+    if (outcome) outcome = check_not_recorded(advice.warnings);
+    if (allocation && allocation->refusal)
+      outcome = std::unexpected(*allocation->refusal);
+    else if (!to_sign)
+      outcome = std::unexpected(to_sign.error());
+    else if (outcome && request_.dry_run_key)
+      outcome = apply(*to_sign, *request_.dry_run_key, is_left_out);
+    if (outcome) {
+      entry["bytes"] = to_hex(serialize_canonical(*to_sign));
+      if (const auto correction = reviews ? corrections.result_of(*to_sign, Digest{}.view()) : std::nullopt)
+        entry["correction"] = review_to_json(*correction);
+      return entry;
+    }
+    name_blocking_reexports(context_.tables, completed.event, reason_name(outcome.error().reason),
+                            outcome.error().field, outcome.error().message);
+    EarlierEvent earlier = request_.dry_run_key ? find_earlier(one, completed.event) : EarlierEvent();
+    if (plan != nullptr) plan->comparison.uncompared.merge(earlier.comparison.uncompared);
+    if (plan != nullptr && earlier.explains(reason_name(outcome.error().reason))) {
+      outcome.error().message = earlier.explain(outcome.error().message);
+      plan->comparison.differences = earlier.comparison.differences;
+      plan->why = earlier.why;
+      plan->values = {{"id", earlier.id}};
+      if (!earlier.remedy.empty()) plan->values["remedy"] = earlier.remedy;
+    }
+    if (earlier.is_same())
+      entry["on_ledger"] = true;
+    else if (request_.dry_run_key && !context_.status.is_progressing)
+      return std::unexpected(stale_node_error(context_.status.why));
+    else
+      entry["refusal"] = error_to_json(outcome.error());
+    return entry;
+  }
+
+  /// Only offices allocate, because the result describes the lots of all traders.
+  std::optional<Allocation> allocate(Completed& completed) {
+    const bool is_office = signer_.kind() == v1::KEY_KIND_BODY || party_ == request_.key;
+    if (!is_office || !asks_for_allocation(completed.event)) return std::nullopt;
+    json::object before = event_to_json(completed.event);
+    auto allocation = allocator_.allocate(visible_, {party_, now_}, completed.event,
+                                          request_.events.size() == 1 ? kPreviewedLotsMax : 0);
+    for (const auto& [name, value] : event_to_json(completed.event))
+      if (before[name] != value) completed.filled[name] = value;
+    return allocation;
+  }
+
+  /// Returns a record after the events that the dry run has applied so far.
+  [[nodiscard]] std::optional<std::string> pending_record(std::string_view key) const {
+    const auto change = changes_.find(key);
+    return change == changes_.end() ? context_.state.get(key) : change->second;
+  }
+
+  [[nodiscard]] std::optional<std::string> redacted(std::string_view key, std::optional<std::string> value) const {
+    if (!context_.redact_record) return value;
+    return context_.redact_record(key, std::move(value));
+  }
+
+  [[nodiscard]] facts::Audience audience() const {
+    facts::Audience reader{.messages = context_.messages};
+    if (context_.redact_record)
+      reader.may_read = [this](const std::string& key) { return redacted(key, pending_record(key)).has_value(); };
+    return reader;
+  }
+
+  /// Returns a record as the sender may see it, with the prices that the sender may open.
+  [[nodiscard]] std::optional<std::string> shown(const StateReader& state, std::string_view key) const {
+    const facts::StateView visible([&](std::string_view name) { return redacted(name, state.get(name)); });
+    return is_confidential_ ? RevealedState(visible, opener_for(std::string(key))).get(key) : visible.get(key);
+  }
+
+  [[nodiscard]] std::optional<std::string> record_for_encryption(std::string_view key) const {
+    if (context_.proven_state == nullptr) return redacted(key, pending_record(key));
+    std::optional<std::string> proven = context_.proven_state->get(key);
+    const auto change = changes_.find(key);
+    if (!proven && change != changes_.end()) return change->second;
+    return proven;
+  }
+
+  /// Returns true if the sender may open a value of the certificate at the state key `key`. The filter sees the
+  /// certificate as it is on the ledger, because a dry run can change its traders, or copy a value into a new one.
+  [[nodiscard]] bool may_open(const std::string& key, const v1::ConfidentialValue& value) const {
+    if (!context_.open) return false;
+    if (!context_.may_open) return true;
+    v1::CertificateRecord certificate;
+    const auto stored =
+        key.starts_with(ledger::key_of<v1::CertificateRecord>()) ? context_.state.get(key) : std::nullopt;
+    return stored && certificate.ParseFromString(*stored) && context_.may_open(certificate) &&
+           std::ranges::any_of(values_of(certificate), [&](const auto* own) { return is_same_value(*own, value); });
+  }
+
+  [[nodiscard]] ValueOpener opener_for(std::string key) const {
+    return [this, certificate_key = std::move(key)](const v1::ConfidentialValue& value) -> std::optional<OpenedValue> {
+      if (const auto seed = seeds_.find(value.commitment()); seed != seeds_.end())
+        return open_value(value, context_.status.chain_id, seed->second);
+      return may_open(certificate_key, value) ? context_.open(value) : std::nullopt;
+    };
+  }
+
+  /// Only a member's root key or node key can change the validators, and a party's code names no key.
+  [[nodiscard]] std::optional<EventWarning> warning_about_quorum(const v1::Event& event) const {
+    if ((signer_.kind() != v1::KEY_KIND_ROOT && signer_.kind() != v1::KEY_KIND_NODE) ||
+        !ledger::is_member_at(ledger::Transaction(pending_), party_, now_))
+      return std::nullopt;
+    const auto key = PublicKey::from_bytes(signer_.public_key());
+    if (!key) return std::nullopt;
+    const TimeMs time = context_.status.block.time_ms;
+    const auto envelope =
+        unsigned_envelope(context_.status.chain_id, party_, *key, ledger::ledger_time(pending_, time), event);
+    const auto change = envelope ? validator_change_by(pending_, time, **envelope) : std::nullopt;
+    return change ? quorum_warning(*change, context_.status.offline) : std::nullopt;
+  }
+
+  std::optional<Usual> usual_for(const std::string& exporter) {
+    const auto [known, is_new] = usual_.try_emplace(exporter);
+    std::optional<Usual>& usual = known->second;
+    if (!is_new || !context_.usual) return usual;
+    usual = usual_or_in_file(context_.usual(exporter.empty() ? party_ : exporter), usual_in_request_);
+    return usual;
+  }
+
+  /// Returns the event to sign, and writes the keys for confidential values into `entry`. Fails like encrypt_prices().
+  Result<v1::Event> encrypt(const v1::Event& completed, const json::object& typed, json::object& entry) {
+    TRY_ASSIGN(const EventContent content, open_event(completed));
+    const EventKind& kind = *content.kind;
+    if (kind.price_fields.empty()) return completed;
+    json::object plaintext = entry.at("event").get_object();
+    plaintext.erase("encrypted_value");
+    entry["plaintext"] = std::move(plaintext);
+
+    const facts::StateView state([this](std::string_view key) { return record_for_encryption(key); });
+    Result<Encrypted> encrypted = [&]() -> Result<Encrypted> {
+      TRY(check_filled_importer(state, completed, typed));
+      if (context_.proven_state != nullptr)
+        TRY(check_filled_price(pending_, *context_.proven_state, completed, typed,
+                               opener_for(required_record_key(content))));
+      return encrypt_prices({state, now_, context_.status.chain_id, party_, opener_for(required_record_key(content))},
+                            completed);
+    }();
+    if (!encrypted) {
+      entry["event"] = event_to_json(event_without_prices(content));
+      return fail(encrypted.error().reason, typed_path(kind, encrypted.error().field), encrypted.error().message);
+    }
+    entry["event"] = with_cleared_fields(event_to_json(encrypted->event), typed);
+    if (!encrypted->dropped_field.empty()) entry["dropped"] = typed_path(kind, encrypted->dropped_field);
+    if (!encrypted->seed.empty()) entry["seed"] = to_hex(encrypted->seed);
+    if (!encrypted->first_seed.empty()) entry["first_seed"] = to_hex(encrypted->first_seed);
+    seeds_.merge(encrypted->seeds());
+    return std::move(encrypted->event);
+  }
+
+  /// Applies the event in an envelope of its own, as if `key` had signed it. Fails with the refusal. With
+  /// `discards_changes`, later events do not see its effects.
+  Result<void> apply(const v1::Event& event, const PublicKey& key, bool discards_changes) {
+    const auto envelope = unsigned_envelope(context_.status.chain_id, signer_.party(), key,
+                                            ledger::ledger_time(pending_, context_.status.block.time_ms), event);
+    if (!envelope)
+      return fail(envelope.error().reason, json_field_path(envelope.error().field), envelope.error().message);
+    const OpenedEnvelope& opened = **envelope;
+    auto applied = dry_run(pending_, context_.status.block, context_.genesis_time, opened);
+    if (!applied) {
+      const ledger::Refusal refusal =
+          context_.redact_refusal ? context_.redact_refusal(pending_, opened, applied.error()) : applied.error();
+      return fail(refusal.reason, json_field_path(refusal.field), refusal.message);
+    }
+    if (discards_changes) return {};
+    allocator_.note_changes(applied->changes);
+    for (auto& [name, value] : applied->changes) changes_.insert_or_assign(name, std::move(value));
+    return {};
+  }
+
+  /// Looks for the event on the ledger as it was before this request.
+  [[nodiscard]] EarlierEvent find_earlier(const TypedEvent& one, const v1::Event& completed) const {
+    const facts::StateView state([this](std::string_view key) { return shown(context_.state, key); });
+    if (completed.other().Is<v1::StockWriteOff>()) return find_on_ledger(state, completed, party_);
+    const auto content = open_event(*one.event);
+    const auto resolved = open_event(completed);
+    if (!is_confidential_ || !content || !resolved) return find_on_ledger(state, *one.event, party_, one.typed);
+    const auto revealed = copy_of(*content);
+    reveal_prices(*content->kind, *revealed, opener_for(required_record_key(*resolved)));
+    return find_on_ledger(state, make_event(*revealed), party_, one.typed);
+  }
+
+  const CompletionContext& context_;
+  const CompletionRequest& request_;
+  const TimeMs now_;
+  const bool is_confidential_;
+  RepeatFinder repeats_;
+  TraderDirectory traders_;
+  DeclaredLots lots_{context_.list_records};
+  UndrawnExports undrawn_{context_.list_records};
+  Allocator allocator_;
+  StateChanges changes_;
+  /// The seeds in the response so far, by commitment. A later event of the request may need their values.
+  std::map<std::string, std::string> seeds_;
+  std::map<std::string, std::optional<Usual>> usual_;
+  Usual usual_in_request_;
+  RecordedLines recorded_;
+  CorrectedLines corrected_;
+  WriteOffLines write_offs_{context_.list_records, context_.tables, context_.status.height};
+  const facts::StateView pending_{[this](std::string_view key) { return pending_record(key); },
+                                  context_.state.lister()};
+  const facts::StateView visible_{[this](std::string_view key) { return redacted(key, pending_record(key)); }};
+  const facts::StateView revealed_{[this](std::string_view key) { return shown(pending_, key); }};
+  v1::KeyRecord signer_;
+  std::string party_;
+};
+
+}  // namespace
+
+Result<CompletionRequest> parse_completion_request(const std::string& body) {
+  TRY_ASSIGN(auto object, parse_object(body, "body"));
+  CompletionRequest parsed{.key = text_at(object, "key"), .dry_run_key = {}, .day = 0, .events = {}};
+  const auto key = from_hex(parsed.key);
+  const auto* dry_run_flag = object.if_contains("try");
+  if (dry_run_flag != nullptr && !dry_run_flag->is_bool())
+    return fail(Reason::BAD_REQUEST, "try", "expected true or false, without quotes");
+  if (dry_run_flag != nullptr && dry_run_flag->get_bool()) {
+    parsed.dry_run_key = key ? PublicKey::from_bytes(*key) : std::nullopt;
+    if (!parsed.dry_run_key)
+      return fail(Reason::BAD_REQUEST, "key", "a dry run requires the signer's public key (64 hex digits)");
+  }
+  if (const auto* named = object.if_contains("consignee_named")) {
+    if (!named->is_bool())
+      return fail(Reason::BAD_REQUEST, "consignee_named", "expected true or false, without quotes");
+    parsed.keeps_consignee_name = named->get_bool();
+  }
+  if (key && key->size() == PublicKey::kSize)
+    parsed.key = to_hex(*key);
+  else if (!is_party_code(parsed.key))
+    return fail(Reason::BAD_REQUEST, "key",
+                "expected the signer's public key (64 hex digits) or party code (such as BW)");
+  const auto day = parse_date(text_at(object, "day"));
+  if (!day) return fail(Reason::BAD_REQUEST, "day", "expected the signer's local date, such as 2007-01-31");
+  parsed.day = *day;
+  auto* events = object.if_contains("events");
+  if (events == nullptr || !events->is_array() || events->get_array().size() > kCompletedEventsMax)
+    return fail(Reason::BAD_REQUEST, "events",
+                "expected a list of at most " + std::to_string(kCompletedEventsMax) +
+                    R"( events such as {"action":"cert.ship"})");
+  for (json::value& one : events->get_array()) {
+    const std::string place = "events[" + std::to_string(parsed.events.size()) + "]";
+    if (!one.is_object())
+      return fail(Reason::BAD_REQUEST, place, R"(expected an object such as {"action":"cert.ship"})");
+    auto event = event_from_json(one.get_object());
+    if (!event && !parsed.dry_run_key)
+      return fail(event.error().reason, place + "." + event.error().field, event.error().message);
+    parsed.events.push_back({std::move(one.get_object()), std::move(event)});
+  }
+  if (const json::value* rows = object.if_contains("rows")) TRY(add_rows(*rows, parsed));
+  if (const json::value* numbers = object.if_contains("cancelled")) TRY(add_cancelled(*numbers, parsed));
+  return parsed;
+}
+
+Result<json::object> complete_events(const CompletionContext& context, const CompletionRequest& request) {
+  RequestCompleter completer(context, request);
+  json::array events;
+  for (const TypedEvent& one : request.events) {
+    TRY_ASSIGN(json::object entry, completer.entry_for(one));
+    events.push_back(std::move(entry));
+  }
+  json::object response{{"events", std::move(events)}};
+  if (!request.cancelled.empty()) response["cancelled"] = completer.warnings_about_cancelled();
+  if (completer.exposes_prices_to_host()) response["prices_seen_by"] = context.host_party;
+  return response;
+}
+
+}  // namespace kimberlite::prepare

@@ -1,0 +1,128 @@
+// Answers a request to /v1/complete: fills in defaults, adds warnings, encrypts the prices, and optionally dry-runs the
+// events. A node and the local console share this code. Nothing is signed, logged or stored. Thread-safe if the state
+// readers and the callbacks are.
+#pragma once
+
+#include <boost/json.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "node/facts/concerns/assessor.h"
+#include "node/ledger/rules.h"
+#include "node/prepare/next_block.h"
+#include "node/prepare/request/row_request.h"
+#include "node/prepare/warnings/repeat_finder.h"
+#include "node/prepare/warnings/trader_directory.h"
+#include "node/prepare/warnings/warnings.h"
+#include "proto/base/error.h"
+#include "proto/base/types.h"
+#include "proto/confidential/prices.h"
+#include "proto/crypto/ed25519.h"
+#include "proto/messages/envelope.h"
+#include "proto/state/state_reader.h"
+
+namespace kimberlite::prepare {
+
+/// Maximum number of events in one request.
+inline constexpr std::size_t kCompletedEventsMax = 1'000;
+
+struct TypedEvent {
+  boost::json::object typed;
+  Result<v1::Event> event;  ///< Holds an error only in a dry run, where a malformed event does not fail the others.
+  std::optional<RowDetails> row = {};  ///< Set if the event is a row of a register.
+};
+
+struct CompletionRequest {
+  std::string key;                       ///< A public key in hex, or a party's code.
+  std::optional<PublicKey> dry_run_key;  ///< The signing key. Set only for a dry run.
+  std::int32_t day{};                    ///< The signer's local date, in days since 1970-01-01.
+  std::vector<TypedEvent> events;
+  bool keeps_consignee_name = false;        ///< As in SigningParty, for every event.
+  std::vector<std::string> cancelled = {};  ///< The numbers that a register marks as cancelled.
+};
+
+/// Parses {"key": KEY, "day": "2007-01-31", "events": [{"action": ...}, ...], "try": true}, where KEY is the signer's
+/// public key in hex or a party code such as BW, and "try" is optional, as is "consignee_named": true. A dry run of a
+/// register also has "rows", with one object for each event (see parse_row_details()). The optional "cancelled" lists
+/// up to kCompletedEventsMax numbers. Fails with BAD_REQUEST, or without "try" with the error of a malformed event.
+Result<CompletionRequest> parse_completion_request(const std::string& body);
+
+/// The parts of a node's status that completion needs.
+struct LedgerStatus {
+  /// Converts a v1::GetStatusResponse. It is a template, so that this module does not depend on gRPC.
+  template <typename Status>
+  LedgerStatus(const Status& status)  // NOLINT(google-explicit-constructor)
+      : ledger_time{status.ledger_time_ms()},
+        block(next_block(ledger_time, TimeMs{status.block_time_ms()}, Epoch{status.epoch()})),
+        height(status.final_height()),
+        chain_id(status.chain_id()),
+        is_progressing(status.progressing()),
+        why(status.why()),
+        offline(status.away().begin(), status.away().end()) {}
+
+  TimeMs ledger_time;
+  ledger::BlockInfo block;  ///< The next block.
+  std::uint64_t height;     ///< That of the newest final block.
+  std::string chain_id;
+  bool is_progressing;
+  std::string why;                   ///< The reason why the node is not progressing.
+  std::vector<std::string> offline;  ///< The codes of the validators that are offline.
+};
+
+/// The ledger, and what the sender of the request may learn from it.
+struct CompletionContext {
+  const StateReader& state;  ///< The real state, without revealed prices. REQUIRES: the genesis state is applied.
+  LedgerStatus status;
+  TimeMs genesis_time;
+  /// Always receives the exporter's code. If it is empty, prices and weights are not compared with usual ones.
+  UsualLookup usual = {};
+  /// If it is empty, a new certificate is not compared with those on the ledger, and no sources can be allocated.
+  TableLookup tables = {};
+  ValueOpener open = {};  ///< If it is empty, the sender may open no value.
+  /// If it is set, `open` is used only for the values that stand in a certificate of `state` that passes.
+  RevealedState::Filter may_open = {};
+  /// Returns a record as the sender may see it, or nullopt to hide it. If it is empty, the sender sees every record.
+  std::function<std::optional<std::string>(std::string_view key, std::optional<std::string> value)> redact_record = {};
+  /// Removes the details of a refusal that the signer may not read. If it is empty, refusals are unchanged.
+  std::function<ledger::Refusal(const StateReader&, const OpenedEnvelope&, ledger::Refusal)> redact_refusal = {};
+  /// The participant whose node answers, or empty if the signer's own machine does.
+  std::string host_party = {};
+  /// The state from which the viewing keys and a certificate's parties are read, if `state` is not verified.
+  const StateReader* proven_state = nullptr;
+  /// The traders' messages, if the sender is an officer of the node's government.
+  decltype(facts::Audience::messages) messages = {};
+  /// Finds the registered traders. It is empty if the sender may not list them.
+  RecordLister list_records = {};
+};
+
+/// Returns {"events": [{"event": {...}, "filled": ["usd"], "doubts": [...]}, ...]}. "event" is the event to sign,
+/// "filled" names the fields that were filled in, and "doubts" lists warnings. Each entry also has the other keys of
+/// add_to_json() in concerns/advice.h. Unless it has "refusal" or "on_ledger", it has "bytes": the canonical v1::Event
+/// of "event", in hex.
+///
+/// A dry run applies the events in order. An event that the ledger would refuse then also has "refusal", from
+/// error_to_json(). An event that is already on the ledger has "on_ledger": true instead.
+/// An event that proposes, signs or rejects a correction has "correction", from review_to_json().
+/// One whose sources were allocated has "allocation" (stock/allocation.h), and any "refusal" even without a dry run.
+///
+/// A row of a register gets the verdict of `kimberlite import`, and "plan" from plan_to_json(). If its printed
+/// certificate must be recorded first, "record" is the entry for that event. A row with "stops" is not applied.
+/// If the request lists cancelled numbers, the response has "cancelled" with the results of cancelled_row_warning().
+///
+/// On a network with confidential values, "event" never has a plaintext price. An event that can have one also gets:
+/// - "plaintext": the completed event with its dollars;
+/// - "seed": in hex, if an encrypted value was added, and "first_seed" for a receipt's "first_value";
+/// - "dropped": the field whose amount was removed, if the event cannot carry an encrypted value;
+/// - "refusal": if its value cannot be encrypted, even without a dry run.
+/// The response has "prices_seen_by" with `host_party` if the request gave a price to another participant's node.
+///
+/// Fails with UNAVAILABLE if a dry run refuses an event while the status reports that the node is not progressing.
+Result<boost::json::object> complete_events(const CompletionContext& context, const CompletionRequest& request);
+
+}  // namespace kimberlite::prepare

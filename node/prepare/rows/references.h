@@ -1,0 +1,15 @@
+// Rewrites the certificate numbers in an event. Thread-safe: pure.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "kimberlite/v1/event.pb.h"
+
+namespace kimberlite::prepare {
+
+/// Returns a copy of the event in which `replace` has been applied to each reference to an existing certificate or lot,
+/// including the sources of a re-export.
+v1::Event with_references(const v1::Event& event, const std::function<std::string(const std::string&)>& replace);
+
+}  // namespace kimberlite::prepare

@@ -1,0 +1,76 @@
+// Decides whether a row of a register agrees with the ledger, and what it needs before its event is sent. `kimberlite
+// import` calls this code, and the web console gets its result from /v1/complete. Thread-safe if the state reader is.
+#pragma once
+
+#include <boost/json.hpp>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/prepare/rows/comparison.h"
+#include "proto/base/error.h"
+#include "proto/base/types.h"
+#include "proto/state/state_reader.h"
+
+namespace kimberlite::prepare {
+
+/// What a row of a register of imports states about its printed certificate.
+struct PrintedRow {
+  Result<v1::Event> record;          ///< The cert.record event, or the reason why the row supplies none.
+  bool has_declared_weight = false;  ///< True if the register lists the printed weight apart from the received one.
+};
+
+/// What a row states besides its event.
+struct RowFacts {
+  std::optional<PrintedRow> printed = {};            ///< Set only for the receipt.confirm of a register of imports.
+  std::optional<v1::CertificateRecord> stated = {};  ///< Has only the fields that the row states about its certificate.
+  bool has_made_record =
+      false;  ///< True once the row's own cert.record is accepted, so that there is nothing to compare.
+};
+
+struct RowPlan {
+  enum class Step {
+    kSend,    ///< send only the row's own event
+    kRecord,  ///< record the printed certificate first
+    kHold,    ///< send nothing, because the recorded goods are on hold
+    kReject,  ///< send nothing, because the row is incomplete or contradicts the ledger
+    kAttest,  ///< send `attestation` in place of the row's event
+    kSkip,    ///< send nothing, because a partner has recorded the row's event
+  };
+  /// How a row from before its signer connected compares with what partners recorded. Other rows have kNone.
+  enum class History { kNone, kMatching, kDiffering, kOnlyInFile };
+  Step step{};
+  Error cause = {};  ///< Set for kHold and kReject.
+  /// The stable name of a cause that involves a record: "held", "voided", "contradicts" for the signer's own record
+  /// from paper, "contradicts_certificate", "no_sources", "no_allocation", EarlierEvent::why, or a name from
+  /// corrected_lines.h or paper_history.cc. Otherwise it is empty.
+  std::string_view why = {};
+  /// The record's "id", the "cause" of a hold, the id of a "correction", and as "remedy" the event with which the
+  /// signer can correct the ledger.
+  boost::json::object values = {};
+  Comparison comparison = {};
+  History history = History::kNone;
+  v1::Event attestation = {};  ///< Set for kAttest. It names the revision that was compared.
+};
+
+/// Returns true if the event itself states a detail of its certificate that the rules do not compare. Its row then
+/// needs a plan even without RowFacts.
+inline bool states_unchecked_detail(const v1::Event& event) {
+  return !event.receipt_confirm().exporter().empty();
+}
+
+/// Returns true for a re-export that neither names sources nor asks for them. Its plan explains what it needs.
+inline bool lacks_sources(const v1::Event& event) {
+  const v1::CertificateIssue& issue = event.certificate_issue();
+  return issue.basis() == v1::BASIS_REEXPORT && issue.sources().empty() && !issue.allocated();
+}
+
+/// Returns the next step for a row that `party` imports. `state` must show only what the signer may read, because the
+/// plan quotes it. A register never releases a recorded certificate from hold, and never records one that its importer
+/// has voided, because both are an officer's decision. REQUIRES: the genesis state is applied.
+RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string& party, const v1::Event& event,
+                 const RowFacts& row);
+
+}  // namespace kimberlite::prepare

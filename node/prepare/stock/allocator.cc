@@ -1,0 +1,132 @@
+#include "node/prepare/stock/allocator.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <utility>
+
+#include "kimberlite/v1/corrections.pb.h"
+#include "kimberlite/v1/stock.pb.h"
+#include "node/facts/rules_view.h"
+#include "node/ledger/lookups/amounts.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/transaction.h"
+#include "node/prepare/empty_field.h"
+#include "node/prepare/stock/lot_choice.h"
+#include "proto/base/formats.h"
+#include "proto/messages/event.h"
+
+namespace kimberlite::prepare {
+namespace {
+
+/// Allocates for each kind of event.
+struct EventAllocation {
+  const StateReader& state;
+  const SigningParty& signer;
+  StockCandidates& candidates;
+  std::size_t further_lots;
+
+  std::optional<Allocation> of(v1::CertificateIssue& event) const {
+    if (const auto earlier = find<v1::CertificateRecord>(event.number())) {
+      if (!earlier->allocated()) return std::nullopt;
+      *event.mutable_sources() = earlier->sources();
+      if (!states_origin(event) && earlier->unknown_origin()) ledger::set_origins(event, ledger::origins_of(*earlier));
+      return std::nullopt;
+    }
+    return fill(event, {.day = event.issue_day(),
+                        .trader = event.exporter_trader(),
+                        .origins = states_origin(event) ? ledger::origins_of(event) : ledger::OriginSet()});
+  }
+
+  std::optional<Allocation> of(v1::StockWriteOff& event) const {
+    if (const auto earlier = find<v1::WriteOffRecord>(event.id())) {
+      *event.mutable_sources() = earlier->sources();
+      return std::nullopt;
+    }
+    return fill(event, {.day = event.write_off_day(),
+                        .trader = event.trader(),
+                        .origins = ledger::listed_origins(event),
+                        .is_write_off = true,
+                        .takes_imports = event.kind() != v1::WRITE_OFF_KIND_NEVER_THERE});
+  }
+
+  std::optional<Allocation> of(v1::CorrectCertificate& event) const {
+    auto certificate = find<v1::CertificateRecord>(event.number());
+    if (!certificate || certificate->basis() != v1::BASIS_REEXPORT ||
+        !ledger::acts_for(facts::RulesView(state, signer.ledger_time).context(), signer.party, certificate->exporter()))
+      return std::nullopt;
+    StockDemand demand{.day = event.issue_day(),
+                       .trader = event.exporter_trader(),
+                       .origins = ledger::listed_origins(event),
+                       .corrected = std::move(certificate)};
+    for (const v1::Source& source : event.sources()) demand.fixed[source.number()] += source.weight_centicarats();
+    return fill(event, std::move(demand));
+  }
+
+  template <typename Record>
+  [[nodiscard]] std::optional<Record> find(const std::string& id) const {
+    return is_record_id(id) ? ledger::Transaction(state).find<Record>(id) : std::nullopt;
+  }
+
+  template <typename Event>
+  std::optional<Allocation> fill(Event& event, StockDemand demand) const {
+    demand.weight = event.weight_centicarats();
+    demand.further_lots = further_lots;
+    if (!ledger::require_weight(demand.weight) || (!demand.trader.empty() && !is_holder_code(demand.trader)) ||
+        !std::ranges::all_of(demand.origins.known, is_participant_code))
+      return std::nullopt;
+    Allocation allocation = choose_lots(state, signer, demand, candidates);
+    if (allocation.refusal) return allocation;
+    event.clear_sources();
+    ledger::OriginSet origins;
+    for (const AllocatedLot& one : allocation.lots) {
+      if (one.taken == 0) continue;
+      v1::Source& source = *event.add_sources();
+      source.set_number(one.lot.id);
+      source.set_weight_centicarats(one.taken);
+      origins.add(one.lot.origins);
+    }
+    if (demand.origins.empty() && !demand.is_write_off) {
+      // Nobody has declared that the stones have only the origins of these lots.
+      event.mutable_origins()->Assign(origins.known.begin(), origins.known.end());
+      event.set_unknown_origin(true);
+    }
+    return allocation;
+  }
+};
+
+}  // namespace
+
+bool asks_for_allocation(const v1::Event& event) {
+  const auto asks = [](const auto& message) { return message.allocated() && message.sources().empty(); };
+  if (!event.has_other())
+    return event.certificate_issue().basis() == v1::BASIS_REEXPORT && asks(event.certificate_issue());
+  if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off)) return asks(write_off);
+  v1::CorrectCertificate correction;
+  if (!event.other().UnpackTo(&correction) || !correction.allocated()) return false;
+  std::int64_t open = correction.weight_centicarats();
+  for (const v1::Source& source : correction.sources()) {
+    if (source.weight_centicarats() < 0 || source.weight_centicarats() >= open) return false;
+    open -= source.weight_centicarats();
+  }
+  return true;
+}
+
+std::optional<Allocation> Allocator::allocate(const StateReader& state, const SigningParty& signer, v1::Event& event,
+                                              std::size_t further_lots) {
+  if (!asks_for_allocation(event) || !is_participant_code(signer.party) ||
+      !facts::is_in_force(state, RulesFeature::kCorrections))
+    return std::nullopt;
+  const EventAllocation allocation{state, signer, candidates_, further_lots};
+  if (event.has_certificate_issue()) return allocation.of(*event.mutable_certificate_issue());
+  const auto allocate_packed = [&](auto message) {
+    event.other().UnpackTo(&message);
+    auto result = allocation.of(message);
+    event = make_event(message);
+    return result;
+  };
+  return event.other().Is<v1::StockWriteOff>() ? allocate_packed(v1::StockWriteOff())
+                                               : allocate_packed(v1::CorrectCertificate());
+}
+
+}  // namespace kimberlite::prepare

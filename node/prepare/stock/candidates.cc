@@ -1,0 +1,184 @@
+#include "node/prepare/stock/candidates.h"
+
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
+#include <algorithm>
+#include <boost/json.hpp>
+#include <tuple>
+
+#include "node/ledger/lookups/amounts.h"
+#include "node/ledger/state_key.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
+#include "proto/text/message_json.h"
+
+namespace kimberlite::prepare {
+namespace {
+
+/// One page covers the most sources that an event can have.
+constexpr std::size_t kStockPageRows = 300;
+/// The most pages of one search, and the number of pages at which the cache is cleared.
+constexpr std::size_t kStockPagesMax = 2'000;
+
+std::unexpected<Error> stock_unreadable() {
+  return fail(Reason::UNAVAILABLE, "allocated",
+              "no lots were chosen, because the node's table of stock is unavailable or behind the ledger",
+              "Try again in a minute, use another node, or name the sources.");
+}
+
+std::int64_t figure_in(const boost::json::object& row, const char* column) {
+  const boost::json::value* value = row.if_contains(column);
+  return value != nullptr && value->is_int64()
+             ? std::clamp<std::int64_t>(value->get_int64(), 0, ledger::kWeightMaxCenticarats)
+             : 0;
+}
+
+std::string origins_within(ledger::OriginSet origins) {
+  if (origins.has_unknown) origins.known.emplace("unknown");
+  return "&origins_within=" + absl::StrJoin(origins.known, ",");
+}
+
+std::string stock_query(const LotSearch& search) {
+  std::string query = "stock?participant=" + search.participant;
+  if (search.is_declared) query += "&vouched_by=opening_stock";
+  if (!search.owner.empty()) absl::StrAppend(&query, "&owner=", search.owner);
+  // The index needs exactly one condition on the origins, even if its list is empty.
+  if (search.origins.empty())
+    absl::StrAppend(&query, "&not_from=", absl::StrJoin(search.skipped_origins, ","));
+  else
+    query += origins_within(search.origins.without({search.skipped_origins, false}));
+  if (search.remaining_min > 0) absl::StrAppend(&query, "&left_centicarats.from=", search.remaining_min);
+  if (search.skips_frozen) query += "&frozen=0";
+  return query;
+}
+
+}  // namespace
+
+std::optional<boost::json::object> read_table_page(const TableLookup& tables, const std::string& query,
+                                                   std::uint64_t height) {
+  const auto response = tables ? tables(height == 0 ? query : absl::StrCat(query, "&wait_for=", height)) : std::nullopt;
+  if (!response) return std::nullopt;
+  boost::system::error_code error;
+  boost::json::value parsed = boost::json::parse(response->json, error);
+  boost::json::object* page = parsed.if_object();
+  if (page == nullptr || !(*page)["rows"].is_array() || std::cmp_less(figure_in(*page, "height"), height) ||
+      !std::ranges::all_of(page->at("rows").get_array(), &boost::json::value::is_object))
+    return std::nullopt;
+  return std::move(*page);
+}
+
+void StockCandidates::require_height(std::uint64_t height) {
+  if (height <= height_) return;
+  height_ = height;
+  listings_.clear();
+  cached_pages_ = 0;
+}
+
+void StockCandidates::note_changes(const StateChanges& changes) {
+  for (const auto& [key, value] : changes) {
+    if (key.starts_with(ledger::key_of<v1::LotRecord>())) {
+      if (v1::LotRecord lot; lot.ParseFromString(value)) note_lot(facts::stock_lot(lot));
+    } else if (key.starts_with(ledger::key_of<v1::CertificateRecord>())) {
+      if (v1::CertificateRecord import; import.ParseFromString(value)) note_lot(facts::stock_lot(import));
+    }
+  }
+}
+
+void StockCandidates::note_lot(facts::StockLot lot) {
+  changed_open_.erase({std::exchange(changed_days_[lot.id], lot.day), lot.id});
+  Position position(lot.day, lot.id);
+  if (lot.remaining > 0) changed_open_.emplace(std::move(position), std::move(lot));
+}
+
+Result<boost::json::object> StockCandidates::read(const std::string& query) const {
+  if (auto page = read_table_page(tables_, query, height_)) return *std::move(page);
+  return stock_unreadable();
+}
+
+Result<std::list<facts::StockLot>> StockCandidates::next_page(const LotSearch& search, Listing& listing) {
+  if (listing.pages == kStockPagesMax || !listing.next.starts_with("stock?")) return stock_unreadable();
+  TRY_ASSIGN(const boost::json::object page, read(listing.next));
+  std::list<facts::StockLot> lots;
+  for (const boost::json::value& entry : page.at("rows").get_array()) {
+    const boost::json::object& row = entry.get_object();
+    if ((text_at(row, "vouched_by") == "opening_stock") != search.is_declared) continue;
+    facts::StockLot lot{
+        .id = text_at(row, "source"), .holder = search.participant, .remaining = figure_in(row, "left_centicarats")};
+    const auto day = parse_date(text_at(row, "received_date"));
+    if (!is_holder_code(lot.id) || (!search.is_declared && !day)) return stock_unreadable();
+    if (!search.is_declared) lot.day = *day;
+    lots.push_back(std::move(lot));
+  }
+  listing.next = text_at(page, "next");
+  ++listing.pages;
+  ++cached_pages_;
+  return lots;
+}
+
+Result<void> StockCandidates::for_each(const LotSearch& search,
+                                       const std::function<bool(const facts::StockLot&)>& visit) {
+  if (cached_pages_ >= kStockPagesMax) {
+    listings_.clear();
+    cached_pages_ = 0;
+  }
+  const std::string query = absl::StrCat(
+      stock_query(search), "&order=", search.is_declared ? "source" : "received_date", "&limit=", kStockPageRows);
+  Listing& listing = listings_.try_emplace(query, Listing{.next = query}).first->second;
+  auto listed = listing.lots.begin();
+  auto changed = changed_open_.begin();
+  for (;;) {
+    const bool has_listed = listed != listing.lots.end();
+    if (!has_listed && !listing.next.empty()) {
+      TRY_ASSIGN(std::list<facts::StockLot> page, next_page(search, listing));
+      if (!page.empty()) listed = page.begin();
+      listing.lots.splice(listing.lots.end(), page);
+    } else if (has_listed && changed_days_.contains(listed->id)) {
+      listed = listing.lots.erase(listed);
+    } else if (changed != changed_open_.end() &&
+               (!has_listed || std::tie(changed->second.day, changed->second.id) < std::tie(listed->day, listed->id))) {
+      const facts::StockLot& lot = (changed++)->second;
+      if (search.is_declared && lot.day) return {};
+      const bool is_sought = (search.is_declared || lot.day) && (search.owner.empty() || lot.owner == search.owner);
+      if (is_sought && !visit(lot)) return {};
+    } else if (!has_listed || !visit(*listed++)) {
+      return {};
+    }
+  }
+}
+
+Result<std::int64_t> StockCandidates::stock_at_most(const std::string& participant,
+                                                    const ledger::OriginSet& origins) const {
+  TRY_ASSIGN(const boost::json::object sums,
+             read(absl::StrCat("stock_balances?participant=", participant,
+                               origins.empty() ? "" : origins_within(origins), "&sums=")));
+  const boost::json::array& rows = sums.at("rows").get_array();
+  if (rows.empty()) return stock_unreadable();
+  std::int64_t total = figure_in(rows.front().get_object(), "left_centicarats");
+  for (const auto& [position, lot] : changed_open_)
+    total = std::min(total + lot.remaining, ledger::kWeightMaxCenticarats);
+  return total;
+}
+
+std::int64_t StockCandidates::added_after(const v1::CertificateRecord& import, std::int32_t day) const {
+  std::int64_t weight = 0;
+  for (const v1::Delivery& delivery : import.deliveries())
+    if (delivery.receipt_day() > day) weight += delivery.weight_centicarats();
+  const std::size_t expected = facts::undated_supplements_after(import, day).size();
+  if (expected == 0) return weight;
+  const auto page = read(absl::StrCat("supplements?number=", import.number(), "&limit=", kStockPageRows));
+  if (!page) return import.received_centicarats();
+  std::size_t found = 0;
+  for (const boost::json::value& row : page->at("rows").get_array()) {
+    const auto time = parse_time(text_at(row.get_object(), "at"));
+    if (parse_date(text_at(row.get_object(), "receipt_date")) || (time && !facts::is_after_local_day(*time, day)))
+      continue;
+    ++found;
+    weight = std::min(weight + figure_in(row.get_object(), "weight_centicarats"), import.received_centicarats());
+  }
+  // The tables also omit supplements that a correction merged into the first delivery.
+  const bool are_merged = import.receipt_corrections() > 0 && !changed_days_.contains(import.number());
+  return found >= expected || are_merged ? weight : import.received_centicarats();
+}
+
+}  // namespace kimberlite::prepare

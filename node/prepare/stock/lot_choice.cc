@@ -1,0 +1,282 @@
+#include "node/prepare/stock/lot_choice.h"
+
+#include <absl/strings/str_cat.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "node/facts/concerns/assessor.h"
+#include "node/facts/rules_view.h"
+#include "node/ledger/corrections/draws.h"
+#include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/participants.h"
+#include "node/ledger/transaction.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
+#include "proto/messages/strict.h"
+
+namespace kimberlite::prepare {
+namespace {
+
+/// After this many lots that are too small for a full list of sources, the tables skip such lots.
+constexpr std::size_t kSmallLotsPerSearchMax = 50;
+
+class LotChoice {
+ public:
+  LotChoice(const StateReader& state, const SigningParty& signer, const StockDemand& demand,
+            StockCandidates& candidates)
+      : state_(state),
+        demand_(demand),
+        candidates_(candidates),
+        now_(signer.ledger_time),
+        rules_(state, signer.ledger_time),
+        assessor_(state, signer.ledger_time),
+        search_{.participant = signer.party, .origins = demand.origins} {}
+
+  Allocation choose() && {
+    if (const Result<void> found = find_lots(); !found) return {.refusal = found.error()};
+    if (missing() == 0) return std::move(result_);
+    result_.refusal = result_.shortfall > 0 ? Error{Reason::SOURCE_OVERDRAWN, "carats", describe_shortfall()}
+                                            : Error{Reason::TOO_COSTLY, "carats", describe_limit()};
+    return std::move(result_);
+  }
+
+ private:
+  [[nodiscard]] std::int64_t missing() const { return demand_.weight - result_.taken; }
+  [[nodiscard]] bool is_partly_counted() const { return has_ended_early_ || search_.remaining_min > 0; }
+
+  Result<void> find_lots() {
+    TRY(take_fixed_lots());
+    keep_earlier_sources();
+    if (demand_.takes_imports && !demand_.trader.empty()) TRY(walk(false, demand_.trader));
+    if (missing() == 0) return {};
+    TRY(walk(true, ""));
+    if (demand_.takes_imports) TRY(walk(false, ""));
+    if (missing() == 0) return {};
+    TRY_ASSIGN(const std::int64_t stock, is_partly_counted()
+                                             ? candidates_.stock_at_most(search_.participant, demand_.origins)
+                                             : Result<std::int64_t>(result_.matching - kept_));
+    result_.shortfall = std::max<std::int64_t>(demand_.weight - kept_ - stock, 0);
+    return {};
+  }
+
+  /// The rules check these draws, as they do for named sources.
+  Result<void> take_fixed_lots() {
+    for (const auto& [id, weight] : demand_.fixed) {
+      auto lot = facts::find_stock_lot(state_, id);
+      if (!lot)
+        return fail(Reason::SOURCE_UNKNOWN, "sources", absl::StrCat("the source ", id, " is not in stock"),
+                    "Check its number.");
+      seen_.insert(id);
+      kept_ += weight;
+      if (ledger::holds_its_sources(demand_.corrected.value()))
+        for (const v1::Source& source : demand_.corrected->sources())
+          if (source.number() == id) lot->remaining += source.weight_centicarats();
+      if (weight > 0) take(*std::move(lot), weight);
+    }
+    return {};
+  }
+
+  /// A stop that arose after the issue does not move carats that have already left to another lot.
+  void keep_earlier_sources() {
+    if (!demand_.corrected || !ledger::holds_its_sources(*demand_.corrected)) return;
+    for (const v1::Source& source : demand_.corrected->sources()) {
+      auto lot = facts::find_stock_lot(state_, source.number());
+      if (missing() == 0 || !lot || !fits(*lot) || demand_.fixed.contains(source.number())) continue;
+      lot->remaining += source.weight_centicarats();
+      const std::int64_t late = demand_.day < demand_.corrected->issue_day() ? added_later(*lot) : 0;
+      const std::int64_t weight = std::min(source.weight_centicarats(), lot->remaining - late);
+      if (weight <= 0) continue;
+      kept_ += weight;
+      take(*std::move(lot), weight);
+    }
+  }
+
+  /// Other draws are assumed to have taken the lot's oldest carats, so these are the last that remain.
+  [[nodiscard]] std::int64_t added_later(const facts::StockLot& lot) const {
+    if (!lot.day || !facts::is_after_local_day(now_, demand_.day)) return 0;
+    const auto import = ledger::Transaction(state_).find<v1::CertificateRecord>(lot.id);
+    return import ? candidates_.added_after(*import, demand_.day) : 0;
+  }
+
+  /// Starts again whenever the search has been narrowed.
+  Result<void> walk(bool is_declared, const std::string& owner) {
+    search_.is_declared = is_declared;
+    search_.owner = owner;
+    for (LotSearch begun; begun != search_ && !has_ended_early_;) {
+      begun = search_;
+      TRY(candidates_.for_each(begun, [&](const facts::StockLot& lot) { return consider(lot) && begun == search_; }));
+    }
+    return {};
+  }
+
+  bool fits(const facts::StockLot& lot) {
+    if (lot.day > demand_.day || (!demand_.origins.empty() && !lot.origins.without(demand_.origins).empty()))
+      return false;
+    const auto [holder, is_new] = acts_for_.try_emplace(lot.holder);
+    if (is_new) holder->second = ledger::acts_for(rules_.context(), search_.participant, lot.holder);
+    return holder->second;
+  }
+
+  /// Returns false if no later candidate is needed.
+  bool consider(const facts::StockLot& candidate) {
+    if (candidate.day > demand_.day) return false;
+    const auto is_skipped = [&](const std::string& origin) { return search_.skipped_origins.contains(origin); };
+    if (!fits(candidate) || std::ranges::any_of(candidate.origins.known, is_skipped) ||
+        !seen_.insert(candidate.id).second)
+      return true;
+    const bool is_full = taken_weights_.size() == kRepeatedMax;
+    const bool is_done = missing() == 0 ? further_++ == demand_.further_lots : is_full && demand_.is_write_off;
+    if (is_done || seen_.size() > kConsideredLotsMax) {
+      has_ended_early_ = result_.has_more = true;
+      return false;
+    }
+    auto found = assess(candidate);
+    if (!found || found->lot.remaining <= 0 || !fits(found->lot)) return true;
+    const std::int64_t usable = found->stop ? 0 : found->lot.remaining - found->lot.frozen;
+    result_.excluded += found->lot.remaining - usable;
+    const std::int64_t in_time = usable > 0 ? std::min(usable, found->lot.remaining - added_later(found->lot)) : 0;
+    omits_supplements_ = omits_supplements_ || in_time < usable;
+    if (in_time > 0)
+      take(std::move(found->lot), in_time);
+    else if (usable <= 0 && missing() > 0)
+      leave_out(*std::move(found));
+    return true;
+  }
+
+  /// Returns the lot as the state has it, or nullopt if the event cannot name it.
+  std::optional<AllocatedLot> assess(const facts::StockLot& candidate) {
+    const auto with_stop = [](facts::StockLot lot, const facts::Concerns& concerns) {
+      AllocatedLot assessed{.lot = std::move(lot)};
+      if (concerns.level() == facts::ConcernLevel::kStop) assessed.stop = concerns.list.front();
+      return assessed;
+    };
+    const ledger::Transaction records(state_);
+    if (!candidate.day)
+      return records.find<v1::LotRecord>(candidate.id).transform([&](const v1::LotRecord& lot) {
+        return with_stop(facts::stock_lot(lot), assessor_.of(lot));
+      });
+    auto import = records.find<v1::CertificateRecord>(candidate.id);
+    if (!import) return std::nullopt;
+    // A later re-export may descend from the corrected one, which the rules would refuse.
+    if (demand_.corrected && demand_.corrected->drawn_centicarats() > 0 && import->basis() == v1::BASIS_REEXPORT &&
+        import->issued_ms() >= demand_.corrected->issued_ms())
+      return std::nullopt;
+    // An import's sources never give it a stop, and following them can take hundreds of reads.
+    import->clear_sources();
+    return with_stop(facts::stock_lot(*import), assessor_.own(*import));
+  }
+
+  void take(facts::StockLot lot, std::int64_t usable) {
+    std::vector<AllocatedLot>& lots = result_.lots;
+    const auto is_same = [&](const AllocatedLot& one) { return one.lot.id == lot.id; };
+    auto entry = demand_.corrected ? std::ranges::find_if(lots, is_same) : lots.end();
+    result_.matching += usable;
+    if (entry != lots.end()) {
+      taken_weights_.erase(taken_weights_.find(entry->taken));
+    } else {
+      ++result_.matching_lots;
+      if (missing() == 0 || !make_room_for(usable)) return;
+      entry = lots.insert(lots.end(), AllocatedLot{.lot = std::move(lot)});
+    }
+    const std::int64_t weight = std::min(usable, missing());
+    entry->taken += weight;
+    result_.taken += weight;
+    taken_weights_.insert(entry->taken);
+  }
+
+  /// If the list of sources is full, removes the newest of its smallest draws. Returns false if that gains nothing.
+  bool make_room_for(std::int64_t usable) {
+    if (taken_weights_.size() < kRepeatedMax) return true;
+    result_.skips_small_lots = true;
+    const std::int64_t smallest = *taken_weights_.begin();
+    if (usable <= smallest) {
+      if (++too_small_ % kSmallLotsPerSearchMax == 0) {
+        search_.remaining_min = smallest + 1;
+        result_.has_more = true;
+      }
+      return false;
+    }
+    taken_weights_.erase(taken_weights_.begin());
+    result_.lots.erase(
+        std::ranges::find(result_.lots.rbegin(), result_.lots.rend(), smallest, &AllocatedLot::taken).base() - 1);
+    result_.taken -= smallest;
+    return true;
+  }
+
+  /// An embargo or an exporter's contests can stop most of a country's lots, so after some examples the tables skip
+  /// them.
+  void leave_out(AllocatedLot one) {
+    if (result_.lots.size() - taken_weights_.size() < kLeftOutLotsMax) {
+      result_.lots.push_back(std::move(one));
+      return;
+    }
+    search_.skips_frozen = result_.has_more = true;
+    for (const std::string& origin : one.lot.origins.known)
+      if (ledger::origin_embargo(rules_.context(), origin)) search_.skipped_origins.insert(origin);
+  }
+
+  [[nodiscard]] Explanation describe_shortfall() const {
+    Explanation message = absl::StrCat(
+        is_partly_counted() ? "at least " : "", format_hundredths(result_.shortfall),
+        " ct are missing: ", search_.participant, " has ", is_partly_counted() ? "at most " : "",
+        format_hundredths(demand_.weight - result_.shortfall), " ct of usable ",
+        demand_.takes_imports ? "stock that was received by " + format_date(demand_.day) : "declared stock",
+        demand_.origins.empty() ? "" : ", with no origin other than " + demand_.origins.to_string());
+    if (result_.excluded > 0)
+      message.add_remedy(absl::StrCat(
+          result_.has_more ? "At least " : "", format_hundredths(result_.excluded), " ct are stopped or frozen",
+          demand_.is_write_off ? ", and can be written off only by naming their lots."
+                               : ". For goods that left before an embargo, name their lots."));
+    if (omits_supplements_)
+      message.add_remedy(
+          "Carats that may be from later supplements are left out. If they had arrived by then, name their lots.");
+    message.add_remedy(
+        demand_.takes_imports
+            ? "Check the weight, the date and the origins, and confirm any missing imports first."
+            : "Check the weight and the origins. If an import's weight is wrong, correct its receipt instead.");
+    return message;
+  }
+
+  [[nodiscard]] Explanation describe_limit() const {
+    if (taken_weights_.size() < kRepeatedMax)
+      return {absl::StrCat("too many of the ", kConsideredLotsMax, " oldest matching lots have a stop"),
+              "Name the sources, or resolve the stops first."};
+    return {absl::StrCat("one entry can draw on at most ", kRepeatedMax, " lots, which here hold ",
+                         format_hundredths(result_.taken), " ct"),
+            demand_.is_write_off
+                ? absl::StrCat("Write off that weight first, and then the other ", format_hundredths(missing()),
+                               " ct. Give each part its own remark, such as \"part 1\".")
+                : "Check the weight. Then name larger lots as the sources, or divide the goods among several "
+                  "certificates."};
+  }
+
+  const StateReader& state_;
+  const StockDemand& demand_;
+  StockCandidates& candidates_;
+  TimeMs now_;
+  facts::RulesView rules_;
+  facts::Assessor assessor_;
+  LotSearch search_;
+  Allocation result_;
+  std::multiset<std::int64_t> taken_weights_;  ///< One entry for each source.
+  std::int64_t kept_ = 0;                      ///< The carats that a corrected certificate already holds, and that fit.
+  std::set<std::string> seen_;
+  std::map<std::string, bool> acts_for_;  ///< by participant
+  std::size_t further_ = 0;
+  std::size_t too_small_ = 0;
+  bool has_ended_early_ = false;
+  bool omits_supplements_ = false;
+};
+
+}  // namespace
+
+Allocation choose_lots(const StateReader& state, const SigningParty& signer, const StockDemand& demand,
+                       StockCandidates& candidates) {
+  return LotChoice(state, signer, demand, candidates).choose();
+}
+
+}  // namespace kimberlite::prepare

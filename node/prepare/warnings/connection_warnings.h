@@ -1,0 +1,32 @@
+// Warns about events that would count goods twice, because the ledger already has them from before a participant
+// joined: an import that is part of its opening stock, and an export that the importer recorded from paper. Thread-safe
+// if no DeclaredLots is shared.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "node/prepare/stock/declared_lots.h"
+#include "node/prepare/warnings/warnings.h"
+#include "proto/base/error.h"
+#include "proto/state/state_reader.h"
+
+namespace kimberlite::prepare {
+
+/// The warning that received goods may already be in stock. Its value "remedy" names the advice that ends its text.
+inline constexpr std::string_view kOpeningStock = "opening_stock";
+/// The warning that a re-export takes goods from an opening stock that may have been counted after they left. Its
+/// "remedy" is "name_lot" if the sources are allocated.
+inline constexpr std::string_view kOpeningLot = "opening_lot";
+
+/// Appends kOpeningStock, kOpeningLot, "recorded_export", "recorded_number" and "issued_again", as far as they apply.
+/// REQUIRES: the genesis state is applied.
+void add_connection_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
+                             DeclaredLots& lots, std::vector<EventWarning>& warnings);
+
+/// Fails with DUPLICATE_NUMBER if the warnings show that the event issues a shipment that its importer has recorded.
+/// The rules would accept it, so that no record can block a number. Contesting the record ends the refusal.
+Result<void> check_not_recorded(const std::vector<EventWarning>& warnings);
+
+}  // namespace kimberlite::prepare

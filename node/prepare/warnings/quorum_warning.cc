@@ -1,0 +1,62 @@
+#include "node/prepare/warnings/quorum_warning.h"
+
+#include <absl/strings/str_join.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "node/facts/state_view.h"
+#include "node/ledger/rules.h"
+#include "node/ledger/voting_set.h"
+
+namespace kimberlite::prepare {
+
+ValidatorSet with_replaced_key(const ValidatorSet& validators, const Validator& replacement) {
+  std::vector<Validator> all = validators.all();
+  const auto replaced = std::ranges::find(all, replacement.participant, &Validator::participant);
+  if (replaced != all.end()) *replaced = replacement;
+  return ValidatorSet(std::move(all));
+}
+
+std::optional<ValidatorChange> validator_change_by(const StateReader& state, TimeMs ledger_time,
+                                                   const OpenedEnvelope& envelope) {
+  const ledger::VotingSet before = ledger::voting_set(state);
+  // Take the epoch from the state. The rules assert that the block's epoch matches the state's, and the epoch in a
+  // node's status may be out of date.
+  const auto applied = ledger::apply_envelope(state, {.time_ms = ledger_time, .epoch = before.epoch}, envelope);
+  if (!applied) return std::nullopt;
+  const ledger::VotingSet after = ledger::voting_set(facts::state_with(state, applied->changes));
+  ValidatorChange change{.before = before.validators, .after = after.validators};
+  for (const ledger::Candidate& candidate : after.candidates)
+    if (std::ranges::find(before.candidates, candidate) == before.candidates.end())
+      change.after = with_replaced_key(change.after, candidate.node);
+  if (change.after.all() == change.before.all()) return std::nullopt;
+  return change;
+}
+
+std::optional<EventWarning> quorum_warning(const ValidatorChange& change, const std::vector<std::string>& offline_now) {
+  std::vector<std::string> offline;
+  std::vector<std::string> new_keys;
+  for (const Validator& validator : change.after.all())
+    if (!change.before.index_of(validator.key))
+      new_keys.push_back(validator.participant);
+    else if (std::ranges::find(offline_now, validator.participant) != offline_now.end())
+      offline.push_back(validator.participant);
+  const std::size_t online = change.after.size() - offline.size() - new_keys.size();
+  if (online >= change.after.quorum_size()) return std::nullopt;
+  std::string text = "This change stops the network: it leaves " + std::to_string(online) + " of " +
+                     std::to_string(change.after.size()) + " validators online, and a block needs " +
+                     std::to_string(change.after.quorum_size()) + ".";
+  if (!offline.empty()) text += " Offline now: " + absl::StrJoin(offline, ", ") + ".";
+  if (!new_keys.empty())
+    text += " Offline until the node runs with its new key: " + absl::StrJoin(new_keys, ", ") + ".";
+  offline.insert(offline.end(), new_keys.begin(), new_keys.end());
+  return EventWarning{"quorum",
+                      {{"online", online},
+                       {"validators", change.after.size()},
+                       {"quorum", change.after.quorum_size()},
+                       {"offline", absl::StrJoin(offline, ", ")}},
+                      text + " No event becomes final until enough validators are online."};
+}
+
+}  // namespace kimberlite::prepare

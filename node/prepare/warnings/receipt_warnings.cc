@@ -1,0 +1,343 @@
+#include "node/prepare/warnings/receipt_warnings.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <ranges>
+#include <string>
+#include <string_view>
+
+#include "kimberlite/v1/corrections.pb.h"
+#include "kimberlite/v1/recording.pb.h"
+#include "kimberlite/v1/state.pb.h"
+#include "node/facts/concerns/record_concerns.h"
+#include "node/facts/importer_report.h"
+#include "node/facts/parameters.h"
+#include "node/facts/verdicts/import_receipt.h"
+#include "node/ledger/certificate/deliveries.h"
+#include "node/ledger/certificate/steps.h"
+#include "node/ledger/concat.h"
+#include "node/ledger/transaction.h"
+#include "node/prepare/seals.h"
+#include "node/prepare/warnings/amendment_draft.h"
+#include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
+
+namespace kimberlite::prepare {
+namespace {
+
+using ledger::concat;
+
+/// A received value causes a warning if it differs from the declared one by more than this share. Two valuers often
+/// disagree by less. The anomaly A02 becomes urgent at the same share.
+constexpr double kValueDifferenceMax = 0.3;
+
+/// All that has arrived under a certificate, including the event's goods.
+struct Received {
+  std::int64_t weight_centicarats{};
+  std::int64_t value_cents{};  ///< 0 if it is unknown.
+  std::int64_t parcels{};      ///< 0 if it is not stated, which rules version 1 allows.
+};
+
+template <typename Receipt>
+Received received_in(const Receipt& receipt) {
+  return {receipt.weight_centicarats(), receipt.value_cents(), receipt.parcels()};
+}
+
+/// Returns true if the weight causes a warning. Two scales never agree, so a difference within the tolerance does not.
+bool compare_weight(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                    const Received& received, std::vector<EventWarning>& warnings) {
+  const std::int64_t less = certificate.weight_centicarats() - received.weight_centicarats;
+  if (less == 0 ||
+      !facts::tolerance_in_force(state, now).differs(received.weight_centicarats, certificate.weight_centicarats()))
+    return false;
+  const std::string_view name = less > 0 ? "less" : "more";
+  const std::string carats = format_hundredths(less > 0 ? less : -less);
+  warnings.push_back(
+      {name, {{name, carats}}, concat({"The received weight is ", carats, " ct ", name, " than declared."})});
+  return true;
+}
+
+void compare_value(const v1::CertificateRecord& certificate, const Received& received,
+                   std::vector<EventWarning>& warnings) {
+  if (received.value_cents <= 0 || certificate.value_cents() <= 0 || certificate.weight_centicarats() <= 0) return;
+  // If the weight differs, the value may follow it or not, because the missing stones may be cheap or dear.
+  const auto declared = static_cast<double>(certificate.value_cents());
+  const double for_weight = declared * static_cast<double>(received.weight_centicarats) /
+                            static_cast<double>(certificate.weight_centicarats());
+  const auto value = static_cast<double>(received.value_cents);
+  if (value >= std::min(declared, for_weight) * (1 - kValueDifferenceMax) &&
+      value <= std::max(declared, for_weight) * (1 + kValueDifferenceMax))
+    return;
+  const std::string usd = format_hundredths(received.value_cents);
+  const std::string declared_usd = format_hundredths(certificate.value_cents());
+  warnings.push_back({"value_differs",
+                      {{"usd", usd}, {"declared", declared_usd}},
+                      concat({"The received value is US$ ", usd, ", but the declared value is US$ ", declared_usd,
+                              ". Check the digits and the decimal point."})});
+}
+
+void compare_parcels(const v1::CertificateRecord& certificate, const Received& received,
+                     std::vector<EventWarning>& warnings) {
+  if (received.parcels == 0 || received.parcels == certificate.parcels()) return;
+  warnings.push_back({"parcels",
+                      {{"parcels", received.parcels}, {"declared", certificate.parcels()}},
+                      concat({"The number of parcels received is ", std::to_string(received.parcels),
+                              ", but the certificate declares ", std::to_string(certificate.parcels()), "."})});
+}
+
+/// Compares a receipt for the whole shipment with the declaration.
+void compare_shipment(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                      const Received& received, std::vector<EventWarning>& warnings) {
+  if (compare_weight(state, now, certificate, received, warnings) && received.value_cents != 0 &&
+      received.value_cents == certificate.value_cents()) {
+    const std::string usd = format_hundredths(received.value_cents);
+    warnings.push_back(
+        {"value",
+         {{"usd", usd}},
+         concat({"The weight differs, but the received value still equals the declared value of US$ ", usd, "."})});
+  }
+  compare_value(certificate, received, warnings);
+  compare_parcels(certificate, received, warnings);
+}
+
+void compare_with_ship_day(std::int32_t receipt_day, std::int32_t ship_day, std::vector<EventWarning>& warnings) {
+  if (!facts::precedes_shipment(receipt_day, ship_day)) return;
+  const std::string date = format_date(ship_day);
+  warnings.push_back({"before_shipment",
+                      {{"date", date}},
+                      concat({"The receipt would be dated before the shipment of ", date,
+                              ". Check both dates. The exporter can correct the date of shipment."})});
+}
+
+/// Like compare_shipment(), for a receipt that carries its value on every network.
+template <typename Receipt>
+void compare_confirmation(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                          const Receipt& receipt, std::vector<EventWarning>& warnings) {
+  compare_with_ship_day(receipt.receipt_day(), certificate.ship_day(), warnings);
+  compare_shipment(state, now, certificate, received_in(receipt), warnings);
+  if (certificate.has_declared_value() && certificate.value_cents() == 0 && receipt.value_cents() != 0)
+    warnings.push_back({"unopened",
+                        {},
+                        "The declared value cannot be decrypted, so this receipt states a new value. Check it against "
+                        "the printed certificate."});
+}
+
+void compare_exporter(const v1::CertificateRecord& certificate, const v1::ReceiptConfirm& receipt,
+                      std::vector<EventWarning>& warnings) {
+  if (receipt.exporter().empty() || receipt.exporter() == certificate.exporter()) return;
+  warnings.push_back(
+      {"exporter_differs",
+       {{"exporter", receipt.exporter()}, {"declared", certificate.exporter()}},
+       concat({"You state that the exporter is ", receipt.exporter(), ", but the certificate on the ledger is from ",
+               certificate.exporter(), ". Check the number and the printed certificate."})});
+}
+
+void compare_with_report(const StateReader& state, const v1::CertificateRecord& certificate,
+                         const v1::ReceiptConfirm& receipt, std::vector<EventWarning>& warnings) {
+  if (!certificate.has_acknowledgement()) return;
+  const v1::Acknowledgement& report = certificate.acknowledgement();
+  const ledger::WeightTolerance tolerance = facts::tolerance_in_force(state, TimeMs{report.at_ms()});
+  if (tolerance.differs(report.weight_centicarats(), receipt.weight_centicarats())) {
+    const std::string reported = format_hundredths(report.weight_centicarats());
+    const std::string carats = format_hundredths(receipt.weight_centicarats());
+    warnings.push_back(
+        {"importer_differs",
+         {{"importer", reported}, {"carats", carats}},
+         concat({"The importing trader reports ", reported, " ct, but you are confirming ", carats, " ct."})});
+  }
+  if (report.parcels() != 0 && receipt.parcels() != 0 && report.parcels() != receipt.parcels())
+    warnings.push_back(
+        {"parcels_reported",
+         {{"reported", report.parcels()}, {"parcels", receipt.parcels()}},
+         concat({"The importing trader reports ", std::to_string(report.parcels()),
+                 " as the number of parcels, but you are confirming ", std::to_string(receipt.parcels()), "."})});
+}
+
+/// An omitted figure is taken from the declaration, so the office could contradict itself without typing anything.
+void compare_with_measurement(const v1::CertificateRecord& certificate, const v1::ReceiptConfirm& receipt,
+                              std::vector<EventWarning>& warnings) {
+  const auto newest_first = std::views::reverse(certificate.history());
+  const auto hold = std::ranges::find_if(newest_first, ledger::has_measurement);
+  if (hold == newest_first.end()) return;
+  if (hold->measured_centicarats() != 0 && hold->measured_centicarats() != receipt.weight_centicarats()) {
+    const std::string measured = format_hundredths(hold->measured_centicarats());
+    const std::string carats = format_hundredths(receipt.weight_centicarats());
+    warnings.push_back({"weight_measured",
+                        {{"measured", measured}, {"carats", carats}},
+                        concat({"The office weighed ", measured, " ct, but you are confirming ", carats, " ct."})});
+  }
+  if (hold->counted_parcels() != 0 && hold->counted_parcels() != receipt.parcels())
+    warnings.push_back({"parcels_counted",
+                        {{"counted", hold->counted_parcels()}, {"parcels", receipt.parcels()}},
+                        concat({"The office's count of parcels was ", std::to_string(hold->counted_parcels()),
+                                ", but you are confirming ", std::to_string(receipt.parcels()), "."})});
+}
+
+void check_acknowledgement(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                           const v1::ReceiptAcknowledge& report, std::vector<EventWarning>& warnings) {
+  Received received = received_in(report);
+  // If values are confidential, an acknowledgement is signed without its value.
+  if (certificate.has_declared_value()) received.value_cents = 0;
+  compare_shipment(state, now, certificate, received, warnings);
+}
+
+void check_supplement(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                      const Received& late, std::vector<EventWarning>& warnings) {
+  const bool knows_value = late.value_cents != 0 && certificate.received_value_cents() != 0;
+  const Received total{late.weight_centicarats + certificate.received_centicarats(),
+                       knows_value ? late.value_cents + certificate.received_value_cents() : 0,
+                       late.parcels + certificate.received_parcels()};
+  compare_weight(state, now, certificate, total, warnings);
+  compare_value(certificate, total, warnings);
+  compare_parcels(certificate, total, warnings);
+}
+
+/// Compares the receipt with the amended declaration, unless the amendment changes both.
+void check_amended_declaration(const StateReader& state, TimeMs now, const v1::Event& event,
+                               std::vector<EventWarning>& warnings) {
+  v1::CorrectCertificate details;
+  if (!event.other().UnpackTo(&details)) return;
+  const auto draft = amendment_draft(state, event);
+  if (!draft || draft->after.received_ms() == 0) return;
+  const v1::CertificateRecord& after = draft->after;
+  if (details.ship_day() != after.ship_day()) compare_with_ship_day(after.receipt_day(), details.ship_day(), warnings);
+  if (details.with_receipt()) return;
+  if (after.received_values_size() > 1 && after.value_cents() != draft->before.value_cents() &&
+      after.value_cents() != after.received_value_cents())
+    warnings.push_back({"receipt_value_stays",
+                        {},
+                        "The receipt and the import statistics keep the earlier value, because each delivery has its "
+                        "own confidential value. If that is wrong too, correct the receipt next."});
+  const Received received{after.received_centicarats(), after.received_value_cents(), after.received_parcels()};
+  if (draft->changes_amounts()) {
+    compare_weight(state, now, after, received, warnings);
+    compare_value(after, received, warnings);
+  }
+  if (after.parcels() != draft->before.parcels()) compare_parcels(after, received, warnings);
+}
+
+/// The rules versions without corrections keep no figures of a withdrawn receipt, so an import cannot recognize its
+/// row.
+void warn_of_withdrawal(const v1::CertificateRecord& certificate, std::vector<EventWarning>& warnings) {
+  if (certificate.received_ms() != 0) return;
+  for (const v1::HistoryLine& line : std::views::reverse(certificate.history())) {
+    if (line.event() != "receipt.withdraw" || !line.correction().empty()) continue;
+    warnings.push_back({"receipt_withdrawn",
+                        {{"cause", line.cause()}},
+                        concat({"An earlier receipt was withdrawn (", line.cause(),
+                                "). Check that this one does not repeat the mistake."})});
+    return;
+  }
+}
+
+void check_split_parcels(const v1::CertificateRecord& certificate, const v1::CorrectReceipt& event,
+                         std::vector<EventWarning>& warnings) {
+  std::int64_t later = event.parcels();
+  for (const v1::Delivery& delivery : certificate.deliveries())
+    if (delivery.id() != event.supplement()) later += delivery.parcels();
+  if (later >= certificate.received_parcels())
+    warnings.push_back(
+        {"no_parcel_left",
+         {},
+         "No parcel is left for the first delivery. Check the number, unless one parcel came in parts."});
+}
+
+/// Compares the totals that the correction leaves with the declaration.
+void check_corrected_receipt(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
+                             v1::CorrectReceipt event, std::vector<EventWarning>& warnings) {
+  if (event.without_supplements()) event.clear_value_cents();
+  if (event.supplement().empty()) return compare_confirmation(state, now, certificate, event, warnings);
+  if (event.keep_totals() && !event.cancel()) check_split_parcels(certificate, event, warnings);
+  const v1::Delivery* delivery = ledger::find_delivery(certificate, event.supplement());
+  if (delivery == nullptr || event.cancel() || event.keep_totals()) return;
+  v1::CertificateRecord rest = certificate;
+  rest.set_received_centicarats(rest.received_centicarats() - delivery->weight_centicarats());
+  rest.set_received_value_cents(std::max<std::int64_t>(rest.received_value_cents() - delivery->value_cents(), 0));
+  rest.set_received_parcels(rest.received_parcels() - std::min(rest.received_parcels(), delivery->parcels()));
+  check_supplement(state, now, rest, received_in(event), warnings);
+}
+
+/// If a correction states totals, the signer must learn which delivery it changes in the statistics.
+void warn_of_deliveries(const StateReader& state, const v1::Event& event, std::vector<EventWarning>& warnings) {
+  v1::CorrectReceipt receipt;
+  v1::CorrectCertificate details;
+  const bool is_carried_over = event.other().UnpackTo(&details) && details.with_receipt();
+  if (!is_carried_over && !event.other().UnpackTo(&receipt)) return;
+  const auto certificate =
+      ledger::Transaction(state).find<v1::CertificateRecord>(is_carried_over ? details.number() : receipt.number());
+  if (!certificate || !receipt.supplement().empty()) return;
+  const std::string date = facts::receipt_date(*certificate);
+  if (facts::supplement_date(*certificate) <= date) return;
+  const bool states_one_value =
+      is_carried_over
+          ? details.value_cents() != certificate->value_cents()
+          : receipt.value_cents() != 0 && certificate->received_value_cents() == 0 && !receipt.without_supplements();
+  if (states_one_value && certificate->received_values_size() > 1 && certificate->deliveries().empty())
+    warnings.push_back(
+        {"deliveries_merged",
+         {{"date", date}},
+         concat({"The statistics will count all deliveries of these goods on ", date,
+                 ". To keep their dates, change the receipt separately, at your own government's node."})});
+  else
+    warnings.push_back({"several_deliveries",
+                        {{"date", date}},
+                        concat({"The statistics apply this change to the first delivery, of ", date,
+                                ". The figures are the totals of all deliveries. If the mistake is in a later "
+                                "delivery, correct that one instead."})});
+}
+
+void warn_of_remaining_report(const StateReader& state, const v1::CorrectUndo& undo,
+                              std::vector<EventWarning>& warnings) {
+  if (undo.step() != v1::STEP_KIND_RECEIPT) return;
+  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(undo.number());
+  if (certificate && certificate->has_acknowledgement() && !certificate->unchecked())
+    warnings.push_back(
+        {"report_stays",
+         {},
+         "The importing trader's report of delivery stays. If the goods have not arrived, undo that report next."});
+}
+
+}  // namespace
+
+void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event& event,
+                          std::vector<EventWarning>& warnings) {
+  const auto certificate_of = [&](const auto& receipt) {
+    return ledger::Transaction(state).find<v1::CertificateRecord>(receipt.number());
+  };
+  if (event.has_receipt_acknowledge()) {
+    const v1::ReceiptAcknowledge& report = event.receipt_acknowledge();
+    if (const auto certificate = certificate_of(report))
+      check_acknowledgement(state, now, *certificate, report, warnings);
+    if (facts::doubts_seals(report))
+      warnings.push_back({"seals_unconfirmed",
+                          {},
+                          "You are not confirming that the seals were intact. Both offices and the observers will see "
+                          "that, and may investigate the shipment."});
+  }
+  if (event.has_receipt_confirm())
+    if (const auto certificate = certificate_of(event.receipt_confirm())) {
+      warn_of_withdrawal(*certificate, warnings);
+      compare_exporter(*certificate, event.receipt_confirm(), warnings);
+      // An adoption states no figures of its own.
+      if (certificate->receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY) return;
+      compare_with_report(state, *certificate, event.receipt_confirm(), warnings);
+      compare_with_measurement(*certificate, event.receipt_confirm(), warnings);
+      compare_confirmation(state, now, *certificate, event.receipt_confirm(), warnings);
+    }
+  if (event.has_receipt_supplement())
+    if (const auto certificate = certificate_of(event.receipt_supplement()))
+      check_supplement(state, now, *certificate, received_in(event.receipt_supplement()), warnings);
+  if (v1::ReceiptRecordPrinted receipt; event.other().UnpackTo(&receipt))
+    if (const auto certificate = certificate_of(receipt)) {
+      warn_of_withdrawal(*certificate, warnings);
+      compare_confirmation(state, now, *certificate, receipt, warnings);
+    }
+  if (v1::CorrectReceipt receipt; event.other().UnpackTo(&receipt))
+    if (const auto certificate = certificate_of(receipt); certificate && certificate->received_ms() != 0)
+      check_corrected_receipt(state, now, *certificate, receipt, warnings);
+  check_amended_declaration(state, now, event, warnings);
+  warn_of_deliveries(state, event, warnings);
+  if (v1::CorrectUndo undo; event.other().UnpackTo(&undo)) warn_of_remaining_report(state, undo, warnings);
+}
+
+}  // namespace kimberlite::prepare

@@ -1,0 +1,38 @@
+// Keeps companies' names off the ledger. The rules accept any code as a trader of an importer that is not connected,
+// and as any trader on a network that began under rules version 1. Thread-safe if the state reader is, and if no
+// directory is shared.
+//
+// - "unregistered_trader": the rules would accept a pseudonym that nobody has registered.
+// - "possible_name": the code is not registered, and could be a company's name. Forms and imports do not send it.
+// - "new_pseudonym": the event registers a pseudonym that could be a company's name.
+#pragma once
+
+#include <boost/json.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "node/prepare/warnings/trader_directory.h"
+#include "node/prepare/warnings/warnings.h"
+#include "proto/base/error.h"
+#include "proto/state/state_reader.h"
+
+namespace kimberlite::prepare {
+
+inline constexpr std::string_view kPossibleName = "possible_name";
+
+/// Appends the warnings about the traders of a completed event, and adds those that it registers to `traders`.
+/// REQUIRES: the genesis state is applied.
+void add_trader_warnings(const StateReader& state, const v1::Event& event, const std::string& party,
+                         TraderDirectory& traders, std::vector<EventWarning>& warnings);
+
+/// Fails with UNKNOWN_TRADER if a warning reports a possible name, unless `typed`, the user's own fields, has exactly
+/// that code. Otherwise the client would have made a pseudonym from a name, as EXAMPLEGEMS from "Examplegems".
+Result<void> check_no_name_converted(const std::vector<EventWarning>& warnings, const boost::json::object& typed);
+
+/// Returns a sentence, without a full stop, that the trader is not registered. It names the closest pseudonym, if any.
+std::string describe_unregistered(const std::string& participant, const std::string& trader,
+                                  const TraderDirectory::Pseudonyms& registered);
+
+}  // namespace kimberlite::prepare
