@@ -99,7 +99,7 @@ Result<void> add_verdicts(const NodeAddress& node, const std::string& node_parti
     events.push_back(entry.at("event"));
   }
   if (entries.empty()) return {};
-  boost::json::object body{{"key", request.key}, {"day", format_date(request.day)}, {"events", std::move(events)}};
+  boost::json::object body{{"key", request.key}, {"batch", request.is_batch}, {"events", std::move(events)}};
   if (request.dry_run_key) body["try"] = true;
   TRY_ASSIGN(const auto authorization, node.access_key->authorization(node_participant));
   TRY_ASSIGN(const auto tried, post_json(node, timeout_ms, "/v1/complete", authorization, body));
@@ -172,15 +172,16 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
         return fail(Reason::UNAVAILABLE, node.address().grpc,
                     "the node denies that this network keeps prices confidential, which contradicts genesis.json",
                     "Choose another node with --node.");
-      prepare::CompletionContext context{.state = state,
-                                         .status = status,
-                                         .genesis_time = TimeMs{genesis_.genesis->genesis_time_ms()},
-                                         .usual = usual_figures_at(user.is_restricted() ? std::nullopt : own),
-                                         .tables = completion_tables_at(node.address(), timeout_ms),
-                                         .open = values.opener(),
-                                         .proven_state = &verified,
-                                         .messages = office_audience(session.config, timeout_ms).messages};
-      context.list_records = record_lister(session.config, timeout_ms);
+      const prepare::TableLookup lookup = completion_tables_at(node.address(), timeout_ms);
+      prepare::CompletionContext context{
+          .state = state,
+          .status = status,
+          .genesis_time = TimeMs{genesis_.genesis->genesis_time_ms()},
+          .lookups = {usual_figures_at(user.is_restricted() ? std::nullopt : own), lookup, lookup,
+                      record_lister(session.config, timeout_ms), status.final_height()},
+          .open = values.opener(),
+          .proven_state = &verified,
+          .messages = office_audience(session.config, timeout_ms).messages};
       if (user.is_restricted())
         context.may_open = [&](const v1::CertificateRecord& certificate) { return is_named_trader(user, certificate); };
       return prepare::complete_events(context, local);

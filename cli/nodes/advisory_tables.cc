@@ -5,6 +5,7 @@
 
 #include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
+#include "cli/nodes/record_pages.h"
 
 namespace kimberlite::cli {
 
@@ -28,6 +29,16 @@ UsualFiguresLookup make_usual_figures_lookup(prepare::TableLookup lookup) {
     const auto result = tables::query_result_from_json(response->json);
     return result ? std::optional(tables::usual_figures(*result)) : std::nullopt;
   };
+}
+
+prepare::Lookups make_lookups(const ClientConfig& config, std::int64_t timeout_ms, std::uint64_t height) {
+  const prepare::TableLookup advisory = make_table_lookup(config);
+  const auto usual = [lookup = make_usual_figures_lookup(advisory)](const std::string& exporter) {
+    return lookup(exporter).transform([](const tables::UsualFigures& figures) {
+      return prepare::Usual{figures.carat_cents, figures.weight_centicarats};
+    });
+  };
+  return {usual, advisory, make_table_lookup(config, timeout_ms), record_lister(config, timeout_ms), height};
 }
 
 }  // namespace kimberlite::cli

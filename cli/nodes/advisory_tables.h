@@ -8,6 +8,7 @@
 #include <string>
 
 #include "cli/home/home.h"
+#include "node/prepare/ledger_view.h"
 #include "node/prepare/warnings/repeat_finder.h"
 #include "node/tables/typical_figures.h"
 
@@ -23,5 +24,8 @@ prepare::TableLookup make_table_lookup(const ClientConfig& config, std::int64_t 
 /// Returns an exporter's typical figures, or nullopt if they are unavailable.
 using UsualFiguresLookup = std::function<std::optional<tables::UsualFigures>(const std::string& exporter)>;
 UsualFiguresLookup make_usual_figures_lookup(prepare::TableLookup lookup);
+
+/// Returns the searches for preparing events. `height` is that of the newest final block.
+prepare::Lookups make_lookups(const ClientConfig& config, std::int64_t timeout_ms, std::uint64_t height);
 
 }  // namespace kimberlite::cli

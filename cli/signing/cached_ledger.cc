@@ -29,12 +29,12 @@ namespace {
 
 constexpr std::string_view kCertificates = "certificate/";
 
+}  // namespace
+
 bool can_have_prices(const v1::Event& event) {
   const EventKind* kind = event_kind_named(event_name(event));
   return kind != nullptr && (!kind->price_fields.empty() || kind->name == "correct.sign");
 }
-
-}  // namespace
 
 CachedLedger::CachedLedger(LedgerBackend& backend, UsualFiguresLookup usual_of, SteadyClock now)
     : backend_(backend),

@@ -23,6 +23,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/prepare/advice.h"
+#include "node/prepare/ledger_view.h"
 #include "node/prepare/on_ledger.h"
 #include "node/prepare/stock/declared_lots.h"
 #include "node/prepare/warnings/repeat_finder.h"
@@ -40,6 +41,9 @@ inline constexpr std::chrono::seconds kRecordCacheLifetime{5};
 inline constexpr std::chrono::seconds kRecordCacheAgeMax{60};
 
 using SteadyClock = std::function<std::chrono::steady_clock::time_point()>;
+
+/// Returns true if reviewing the event needs the prices on the ledger.
+bool can_have_prices(const v1::Event& event);
 
 class CachedLedger {
  public:
@@ -115,6 +119,15 @@ class CachedLedger {
   template <typename Use>
   auto read_stored(const std::string& party, const Use& use) -> Result<std::invoke_result_t<Use, const StateReader&>> {
     return read(party, use, false);
+  }
+  /// Like read_state(), for a callback `use(const prepare::LedgerView&)`. Opening a value may take a request to a node,
+  /// so the view reveals prices only if `reveals` is set.
+  template <typename Use>
+  auto read_view(const std::string& party, TimeMs ledger_time, bool reveals, const Use& use) {
+    return read_stored(party, [&](const StateReader& state) {
+      const RevealedState revealed(state, open_);
+      return use(prepare::LedgerView{state, state, open_ && reveals ? revealed : state, ledger_time, audience_});
+    });
   }
 
  private:

@@ -31,9 +31,8 @@ bool releases_goods(const v1::Event& event) {
          event.has_receipt_acknowledge() || event.has_receipt_confirm() || event.has_receipt_supplement();
 }
 
-/// The rules ask for a reason to pass these stops. Giving one is the user's decision.
-bool gives_reason_for(const facts::Concern& stop, const v1::Event& event) {
-  if (stop.code() == "presented_twice") return !event.receipt_confirm().cause().empty();
+/// The rules ask for a reason to pass such a ban. Giving one is the user's decision.
+bool makes_exception_to(const facts::Concern& stop, const v1::Event& event) {
   return stop.code() == "banned" && stop.values.contains("exceptions") &&
          !(event.receipt_confirm().ban_exception().empty() && event.receipt_supplement().ban_exception().empty());
 }
@@ -164,8 +163,7 @@ facts::Concerns concerns_before(const AdviceContext& context, const v1::Event& e
   drop_if_in_time(event, *certificate, concerns);
   if (event.has_certificate_replace())
     std::erase_if(concerns.list, [](const facts::Concern& one) { return one.code() == "lost" && one.source.empty(); });
-  std::erase_if(concerns.list,
-                [&](const facts::Concern& one) { return one.code() == "banned" && gives_reason_for(one, event); });
+  std::erase_if(concerns.list, [&](const facts::Concern& one) { return makes_exception_to(one, event); });
   drop_if_corrected(event, context.signer.party, concerns);
   drop_if_amended(state, assessor, event, concerns);
   return concerns;
@@ -188,13 +186,6 @@ Advice advise(const AdviceContext& context, const v1::Event& event) {
                                {},
                                "No weight was given, so the declared weight will be signed as the weight that arrived. "
                                "Give the weight that was measured."});
-  if (!advice.releases_goods) return advice;
-  for (const facts::Concern& concern : advice.concerns.list) {
-    const bool is_decided = gives_reason_for(concern, event);
-    if (concern.level == facts::ConcernLevel::kStop && !is_decided &&
-        std::ranges::count(advice.stops, concern.code()) == 0)
-      advice.stops.push_back(concern.code());
-  }
   return advice;
 }
 

@@ -1,5 +1,5 @@
 // Collects everything that a signer should see before signing an event: the warnings about the event, and the concerns
-// of the goods. The node, the command line and imports all call advise(). Thread-safe if the state readers and the
+// of the goods. Thread-safe if the state readers and the
 // callbacks are, and if no RepeatFinder is shared.
 #pragma once
 
@@ -40,9 +40,12 @@ struct Advice {
   bool releases_goods = false;
   /// The codes of the stops that keep the event out of a batch or an import, unless the user decides otherwise.
   std::vector<std::string_view> stops = {};
+  /// The codes of the warnings about which a batch asks, if an officer attends it.
+  std::vector<std::string_view> questions = {};
 };
 
-/// Returns the advice about a completed event. REQUIRES: the genesis state is applied.
+/// Returns the advice about a completed event, without its consequences (consequences.h). REQUIRES: the genesis state
+/// is applied.
 Advice advise(const AdviceContext& context, const v1::Event& event);
 
 /// Sets the keys "doubts", "concerns", "unchecked" and "stops" of `object`. For programs that read only "doubts", that

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/types.h"
@@ -21,11 +22,14 @@ struct Office {
   std::optional<std::int32_t> recorded_day = {};  ///< The date given in an imported file. It overrides `day`.
   /// The signer's party. If it is empty, printed numbers and the origins of a re-export stay as they were typed.
   std::string party = {};
+  /// True if `day` is known and the event is sent at once, so that a step without a date happened on that day.
+  bool happens_today = false;
 };
 
 struct Completed {
   v1::Event event;
-  boost::json::object filled;  ///< The values that were filled in or replaced, by JSON name.
+  boost::json::object filled;             ///< The values that were filled in or replaced, by JSON name.
+  std::vector<std::string> notices = {};  ///< Sentences that tell the user how typed values were read.
 };
 
 /// Fills in the empty fields of `event` with their defaults. The object `typed` is the user's JSON input, from which

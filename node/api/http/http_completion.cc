@@ -52,19 +52,22 @@ std::optional<prepare::Usual> load_usual_figures(const HttpBackend& backend, con
 prepare::CompletionContext completion_context(const HttpBackend& backend, const storage::Snapshot& snapshot,
                                               const v1::GetStatusResponse& status, const access::Reader& reader) {
   prepare::CompletionContext context{.state = snapshot, .status = status, .genesis_time = backend.genesis_time};
-  context.status.height = snapshot.tip().height.value;
-  context.list_records = record_lister(snapshot, reader);
+  context.lookups.height = snapshot.tip().height.value;
+  context.lookups.records = record_lister(snapshot, reader);
   context.host_party = status.participant();
   context.messages = audience_of(backend, snapshot, reader).messages;
   const TableWait wait;  // All queries of one request share its deadline.
-  context.usual = [&, wait](const std::string& code) { return load_usual_figures(backend, reader, code, wait); };
-  context.tables = [&, wait](const std::string& target) {
+  context.lookups.usual = [&, wait](const std::string& code) {
+    return load_usual_figures(backend, reader, code, wait);
+  };
+  context.lookups.tables = [&, wait](const std::string& target) {
     const auto query = tables::parse_query(target);
     const auto result = query ? read_tables(backend, reader, *query, wait) : std::nullopt;
     return result.transform([](const tables::QueryResult& rows) {
       return prepare::TableResponse{tables::to_json(rows), !rows.stale_reason.empty()};
     });
   };
+  context.lookups.stock = context.lookups.tables;
   // With a redaction, the assessment cannot tell an absent record from a hidden one, and searches less.
   if (reader.scope != access::AccessScope::kEverything)
     context.redact_record = [&](std::string_view key, std::optional<std::string> value) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <iterator>
 #include <map>
 #include <memory>
 #include <utility>
@@ -14,7 +13,6 @@
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/prepare/advice.h"
-#include "node/prepare/completion.h"
 #include "node/prepare/corrections/blocking_reexports.h"
 #include "node/prepare/corrections/defaults.h"
 #include "node/prepare/corrections/filled_price.h"
@@ -23,18 +21,11 @@
 #include "node/prepare/empty_field.h"
 #include "node/prepare/encryption.h"
 #include "node/prepare/on_ledger.h"
+#include "node/prepare/preparer.h"
 #include "node/prepare/rows/cancelled_rows.h"
 #include "node/prepare/rows/corrected_lines.h"
-#include "node/prepare/rows/paper_history.h"
-#include "node/prepare/rows/recorded_lines.h"
-#include "node/prepare/rows/undrawn_exports.h"
-#include "node/prepare/rows/usual_in_file.h"
-#include "node/prepare/rows/write_off_lines.h"
-#include "node/prepare/stock/allocator.h"
-#include "node/prepare/stock/declared_lots.h"
-#include "node/prepare/warnings/connection_warnings.h"
+#include "node/prepare/rows/row_planner.h"
 #include "node/prepare/warnings/quorum_warning.h"
-#include "node/prepare/warnings/trader_warnings.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
@@ -138,6 +129,13 @@ Result<void> add_cancelled(const json::value& numbers, CompletionRequest& reques
   return {};
 }
 
+Result<bool> flag_in(const json::object& request, const std::string& name) {
+  const json::value* flag = request.if_contains(name);
+  if (flag != nullptr && !flag->is_bool())
+    return fail(Reason::BAD_REQUEST, name, "expected true or false, without quotes");
+  return flag != nullptr && flag->get_bool();
+}
+
 /// Completes the events of one request, in order.
 class RequestCompleter {
  public:
@@ -146,10 +144,8 @@ class RequestCompleter {
         request_(request),
         now_(context.status.ledger_time),
         is_confidential_(has_confidential_values(context.state)),
-        repeats_(context.tables, request.events.size()),
-        traders_(context.list_records),
-        allocator_(context.tables) {
-    allocator_.require_height(context.status.height);
+        preparer_(context.lookups, request.events.size()),
+        rows_(context.lookups) {
     if (const auto record = revealed_.get("key/" + request.key)) signer_.ParseFromString(*record);
     party_ = is_party_code(request.key) ? request.key : signer_.party();
     std::vector<const v1::Event*> events;
@@ -157,12 +153,10 @@ class RequestCompleter {
       const PrintedRow* printed = printed_row_in(one);
       if (const Result<v1::Event>& stated = printed != nullptr ? printed->record : one.event)
         events.push_back(&*stated);
-      if (one.event) recorded_.announce(*one.event);
-      if (one.event) corrected_.announce(*one.event);
-      if (one.event) write_offs_.announce(*one.event);
-      if (one.row) write_offs_.announce_ids(one.row->write_off_ids);
+      if (one.event) rows_.announce(*one.event);
+      if (one.row) rows_.announce_write_offs(one.row->write_off_ids);
     }
-    usual_in_request_ = usual_among(events);
+    preparer_.announce(party_, events);
   }
   RequestCompleter(const RequestCompleter&) = delete;
   RequestCompleter& operator=(const RequestCompleter&) = delete;
@@ -202,10 +196,9 @@ class RequestCompleter {
   Result<json::object> entry_for_row(TypedEvent one, RowDetails row) {
     using Step = RowPlan::Step;
     const std::string number = event_certificate_number(*one.event);
-    recorded_.bind_number(party_, *one.event);
-    const auto next_step = [&] { return plan_row(revealed_, now_, party_, *one.event, row.facts); };
+    rows_.bind_number(party_, *one.event);
+    const auto next_step = [&] { return rows_.plan(ledger_, {party_, *one.event, one.typed}, row.facts); };
     RowPlan plan = next_step();
-    undrawn_.mark(visible_, party_, *one.event, plan);
     if (plan.step == Step::kAttest || plan.step == Step::kSkip) {
       TRY_ASSIGN(json::object entry, plan.step == Step::kSkip ? unsent_entry(one, "on_ledger", true)
                                                               : entry_for_event({event_to_json(plan.attestation),
@@ -220,6 +213,15 @@ class RequestCompleter {
       if (const json::value* refusal = record->if_contains("refusal")) {
         json::object entry = unsent_entry(one, "refusal", *refusal);
         entry["plan"] = plan_to_json({Step::kReject});
+        return entry;
+      }
+      // The receipt cannot be signed without its record, so it has the same stops.
+      if (!record->at("stops").get_array().empty()) {
+        const Error stopped{Reason::BAD_REQUEST, "", "a stop keeps the row's certificate from being recorded",
+                            "Correct the row."};
+        json::object entry = unsent_entry(one, "refusal", error_to_json(stopped));
+        entry["plan"] = plan_to_json({Step::kReject});
+        for (const std::string_view key : {"stops", "doubts"}) entry[key] = record->at(key);
         return entry;
       }
       if (RowPlan after = next_step(); after.step != Step::kSend) plan = std::move(after);
@@ -237,17 +239,12 @@ class RequestCompleter {
 
   /// Returns the entry for a row's well-formed event. The rules would accept some events again, so it looks them up.
   Result<json::object> entry_for_listed_event(const TypedEvent& one, RowPlan& plan) {
-    const auto claim = [&] {
-      return changes_recording(*one.event) && recorded_.claim(revealed_, party_, *one.event, one.typed);
-    };
+    const ListedEvent listed{party_, *one.event, one.typed};
     const auto reject = [&](RowPlan rejection) {
       plan = std::move(rejection);
       return unsent_entry(one, "refusal", error_to_json(plan.cause));
     };
-    const bool is_concerned = concerns_corrections(revealed_, party_, *one.event);
-    const LineMatch match = is_write_off_line(*one.event) ? write_offs_.match(revealed_, {party_, now_}, *one.event)
-                            : is_concerned                ? corrected_.match(revealed_, party_, *one.event, one.typed)
-                                                          : LineMatch();
+    const LineMatch match = rows_.look_up(ledger_, listed);
     const auto with_warning = [&](json::object result) {
       if (match.warning) result.at("doubts").as_array().push_back(warnings_to_json({*match.warning}).at(0));
       return result;
@@ -255,83 +252,52 @@ class RequestCompleter {
     if (match.rejection) return reject(*match.rejection);
     if (auto unfinished = unfinished_correction(pending_, now_, match.correction))
       return reject(*std::move(unfinished));
-    if (claim() || match.is_on_ledger) {
+    if (match.is_on_ledger) {
       plan.comparison.uncompared.merge(find_on_ledger(revealed_, *one.event, party_).comparison.uncompared);
       return with_warning(unsent_entry(one, "on_ledger", true));
     }
     TRY_ASSIGN(json::object entry, entry_for_event(one, &plan));
     if (entry.contains("refusal")) return entry;
+    if (!entry.at("stops").get_array().empty()) return with_warning(std::move(entry));
     // A client reports each row that it has signed as done, which a pending correction is not.
-    if (auto unfinished =
-            unfinished_correction(pending_, now_, corrected_.claim_accepted(revealed_, party_, *one.event))) {
+    if (auto unfinished = unfinished_correction(pending_, now_, rows_.note_accepted(ledger_, listed))) {
       unfinished->why = "needs_signatures";
       unfinished->values.erase("correction");
       unfinished->cause.message = Explanation("this correction needs further signatures, so a row cannot complete it",
                                               "Send it as a single event.");
       return reject(*std::move(unfinished));
     }
-    claim();
     return with_warning(std::move(entry));
   }
 
   /// If the event repeats one on the ledger, adds the result of comparing them to `plan`, unless that is null.
   Result<json::object> entry_for_event(const TypedEvent& one, RowPlan* plan = nullptr) {
     if (!one.event) return unsent_entry(one, "refusal", error_to_json(one.event.error()));
-    const Office office{.holder = signer_.holder(),
-                        .day = request_.day,
-                        .recorded_day = one.row ? one.row->day : std::nullopt,
-                        .party = party_};
-    Completed completed = complete(revealed_, now_, office, *one.event, one.typed);
-    const std::optional<Allocation> allocation = allocate(completed);
+    Review review = preparer_.review(ledger_, intention_of(one));
+    if (auto warning = warning_about_quorum(review.event)) review.advice.warnings.push_back(*std::move(warning));
     json::array filled;
-    for (const auto& field : completed.filled) filled.emplace_back(field.key());
-    Advice advice =
-        advise({.state = revealed_,
-                .signer = {party_, now_, request_.keeps_consignee_name || (one.row && one.row->keeps_consignee_name)},
-                .usual = [this](const std::string& exporter) { return usual_for(exporter); },
-                .audience = audience(),
-                .whole_state = &pending_,
-                .is_weight_copied = completed.filled.contains("carats"),
-                .repeats = &repeats_,
-                .traders = &traders_,
-                .lots = &lots_},
-               completed.event);
-    if (one.row && end_of_paper_history(visible_, party_, completed.event)) stop_if_counted_twice(advice);
-    if (!one.row)
-      if (auto similar = write_offs_.check_single({party_, now_}, completed.event))
-        advice.warnings.push_back(*std::move(similar));
-    if (auto warning = warning_about_quorum(completed.event)) advice.warnings.push_back(*std::move(warning));
-    json::object entry{{"event", completed_to_json(completed.event, one.typed)}, {"filled", std::move(filled)}};
-    // The zeros of an allocation that could not read the tables would pass for an empty stock.
-    if (allocation && (!allocation->refusal || allocation->refusal->reason != Reason::UNAVAILABLE)) {
-      entry["allocation"] = to_json(*allocation);
-      std::ranges::move(warnings_about(*allocation), std::back_inserter(advice.warnings));
-    }
-    add_to_json(advice, entry);
+    for (const auto& field : review.filled) filled.emplace_back(field.key());
+    json::object entry{{"event", completed_to_json(review.event, one.typed)}, {"filled", std::move(filled)}};
+    if (review.allocation) entry["allocation"] = to_json(*review.allocation);
+    add_to_json(review.advice, entry);
 
-    const Result<v1::Event> to_sign = is_confidential_ ? encrypt(completed.event, one.typed, entry) : completed.event;
-    if (one.row && repeats_correction(revealed_, completed.event)) {
+    const Result<v1::Event> to_sign = is_confidential_ ? encrypt(review.event, one.typed, entry) : review.event;
+    if (review.repeated || (one.row && repeats_correction(revealed_, review.event))) {
       entry["on_ledger"] = true;
+      if (review.repeated) entry["correction"] = review_to_json(*review.repeated);
       return entry;
     }
     const CorrectionReader corrections{pending_, revealed_, now_};
-    const bool reviews = request_.dry_run_key && involves_correction(completed.event) &&
+    const bool reviews = request_.dry_run_key && involves_correction(review.event) &&
                          facts::is_in_force(pending_, RulesFeature::kCorrections);
-    if (const auto repeated = reviews ? corrections.repeated_by(completed.event, signer_, one.typed) : std::nullopt) {
-      entry["on_ledger"] = true;
-      entry["correction"] = review_to_json(*repeated);
-      return entry;
-    }
     // A register leaves a stopped row out, so later rows must not see its effects.
-    const bool is_left_out = one.row && !advice.stops.empty();
-    // The reader of a register has already turned its cells into codes, so they do not show what the user typed.
-    Result<void> outcome = check_no_name_converted(advice.warnings, one.row ? json::object() : one.typed);
-    if (outcome) outcome = check_not_recorded(advice.warnings);
-    if (allocation && allocation->refusal)
-      outcome = std::unexpected(*allocation->refusal);
+    const bool is_left_out = one.row && !review.advice.stops.empty();
+    Result<void> outcome;
+    if (review.refusal)
+      outcome = std::unexpected(*review.refusal);
     else if (!to_sign)
       outcome = std::unexpected(to_sign.error());
-    else if (outcome && request_.dry_run_key)
+    else if (request_.dry_run_key)
       outcome = apply(*to_sign, *request_.dry_run_key, is_left_out);
     if (outcome) {
       entry["bytes"] = to_hex(serialize_canonical(*to_sign));
@@ -339,9 +305,9 @@ class RequestCompleter {
         entry["correction"] = review_to_json(*correction);
       return entry;
     }
-    name_blocking_reexports(context_.tables, completed.event, reason_name(outcome.error().reason),
+    name_blocking_reexports(context_.lookups.stock, review.event, reason_name(outcome.error().reason),
                             outcome.error().field, outcome.error().message);
-    EarlierEvent earlier = request_.dry_run_key ? find_earlier(one, completed.event) : EarlierEvent();
+    EarlierEvent earlier = request_.dry_run_key ? find_earlier(one, review.event) : EarlierEvent();
     if (plan != nullptr) plan->comparison.uncompared.merge(earlier.comparison.uncompared);
     if (plan != nullptr && earlier.explains(reason_name(outcome.error().reason))) {
       outcome.error().message = earlier.explain(outcome.error().message);
@@ -359,16 +325,21 @@ class RequestCompleter {
     return entry;
   }
 
-  /// Only offices allocate, because the result describes the lots of all traders.
-  std::optional<Allocation> allocate(Completed& completed) {
-    const bool is_office = signer_.kind() == v1::KEY_KIND_BODY || party_ == request_.key;
-    if (!is_office || !asks_for_allocation(completed.event)) return std::nullopt;
-    json::object before = event_to_json(completed.event);
-    auto allocation = allocator_.allocate(visible_, {party_, now_}, completed.event,
-                                          request_.events.size() == 1 ? kPreviewedLotsMax : 0);
-    for (const auto& [name, value] : event_to_json(completed.event))
-      if (before[name] != value) completed.filled[name] = value;
-    return allocation;
+  [[nodiscard]] Intention intention_of(const TypedEvent& one) const {
+    const Way way_without_row = request_.is_batch ? Way::kBatch : Way::kRequest;
+    return {.way = one.row ? Way::kRequestedRow : way_without_row,
+            .event = *one.event,
+            .typed = one.typed,
+            .office = {.holder = signer_.holder(),
+                       .day = request_.day.value_or(day_of(now_)),
+                       .recorded_day = one.row ? one.row->day : std::nullopt,
+                       .party = party_,
+                       .happens_today = request_.day.has_value()},
+            .public_key = std::string(request_.dry_run_key ? request_.dry_run_key->view() : ""),
+            .may_allocate = signer_.kind() == v1::KEY_KIND_BODY || party_ == request_.key,
+            .further_lots = request_.events.size() == 1 ? kPreviewedLotsMax : 0,
+            .keeps_consignee_name = request_.keeps_consignee_name || (one.row && one.row->keeps_consignee_name),
+            .is_of_register = printed_row_in(one) != nullptr};
   }
 
   /// Returns a record after the events that the dry run has applied so far.
@@ -437,14 +408,6 @@ class RequestCompleter {
     return change ? quorum_warning(*change, context_.status.offline) : std::nullopt;
   }
 
-  std::optional<Usual> usual_for(const std::string& exporter) {
-    const auto [known, is_new] = usual_.try_emplace(exporter);
-    std::optional<Usual>& usual = known->second;
-    if (!is_new || !context_.usual) return usual;
-    usual = usual_or_in_file(context_.usual(exporter.empty() ? party_ : exporter), usual_in_request_);
-    return usual;
-  }
-
   /// Returns the event to sign, and writes the keys for confidential values into `entry`. Fails like encrypt_prices().
   Result<v1::Event> encrypt(const v1::Event& completed, const json::object& typed, json::object& entry) {
     TRY_ASSIGN(const EventContent content, open_event(completed));
@@ -490,7 +453,7 @@ class RequestCompleter {
       return fail(refusal.reason, json_field_path(refusal.field), refusal.message);
     }
     if (discards_changes) return {};
-    allocator_.note_changes(applied->changes);
+    preparer_.allocator().note_changes(applied->changes);
     for (auto& [name, value] : applied->changes) changes_.insert_or_assign(name, std::move(value));
     return {};
   }
@@ -511,23 +474,16 @@ class RequestCompleter {
   const CompletionRequest& request_;
   const TimeMs now_;
   const bool is_confidential_;
-  RepeatFinder repeats_;
-  TraderDirectory traders_;
-  DeclaredLots lots_{context_.list_records};
-  UndrawnExports undrawn_{context_.list_records};
-  Allocator allocator_;
+  Preparer preparer_;
+  RowPlanner rows_;
   StateChanges changes_;
   /// The seeds in the response so far, by commitment. A later event of the request may need their values.
   std::map<std::string, std::string> seeds_;
-  std::map<std::string, std::optional<Usual>> usual_;
-  Usual usual_in_request_;
-  RecordedLines recorded_;
-  CorrectedLines corrected_;
-  WriteOffLines write_offs_{context_.list_records, context_.tables, context_.status.height};
   const facts::StateView pending_{[this](std::string_view key) { return pending_record(key); },
                                   context_.state.lister()};
   const facts::StateView visible_{[this](std::string_view key) { return redacted(key, pending_record(key)); }};
   const facts::StateView revealed_{[this](std::string_view key) { return shown(pending_, key); }};
+  const LedgerView ledger_{pending_, visible_, revealed_, now_, audience()};
   v1::KeyRecord signer_;
   std::string party_;
 };
@@ -536,29 +492,25 @@ class RequestCompleter {
 
 Result<CompletionRequest> parse_completion_request(const std::string& body) {
   TRY_ASSIGN(auto object, parse_object(body, "body"));
-  CompletionRequest parsed{.key = text_at(object, "key"), .dry_run_key = {}, .day = 0, .events = {}};
+  CompletionRequest parsed{.key = text_at(object, "key"), .dry_run_key = {}, .day = {}, .events = {}};
   const auto key = from_hex(parsed.key);
-  const auto* dry_run_flag = object.if_contains("try");
-  if (dry_run_flag != nullptr && !dry_run_flag->is_bool())
-    return fail(Reason::BAD_REQUEST, "try", "expected true or false, without quotes");
-  if (dry_run_flag != nullptr && dry_run_flag->get_bool()) {
+  TRY_ASSIGN(const bool is_dry_run, flag_in(object, "try"));
+  if (is_dry_run) {
     parsed.dry_run_key = key ? PublicKey::from_bytes(*key) : std::nullopt;
     if (!parsed.dry_run_key)
       return fail(Reason::BAD_REQUEST, "key", "a dry run requires the signer's public key (64 hex digits)");
   }
-  if (const auto* named = object.if_contains("consignee_named")) {
-    if (!named->is_bool())
-      return fail(Reason::BAD_REQUEST, "consignee_named", "expected true or false, without quotes");
-    parsed.keeps_consignee_name = named->get_bool();
-  }
+  TRY_ASSIGN(parsed.keeps_consignee_name, flag_in(object, "consignee_named"));
+  TRY_ASSIGN(parsed.is_batch, flag_in(object, "batch"));
   if (key && key->size() == PublicKey::kSize)
     parsed.key = to_hex(*key);
   else if (!is_party_code(parsed.key))
     return fail(Reason::BAD_REQUEST, "key",
                 "expected the signer's public key (64 hex digits) or party code (such as BW)");
-  const auto day = parse_date(text_at(object, "day"));
-  if (!day) return fail(Reason::BAD_REQUEST, "day", "expected the signer's local date, such as 2007-01-31");
-  parsed.day = *day;
+  if (const auto day = parse_date(text_at(object, "day")))
+    parsed.day = *day;
+  else if (object.contains("day"))
+    return fail(Reason::BAD_REQUEST, "day", "expected the signer's local date, such as 2007-01-31");
   auto* events = object.if_contains("events");
   if (events == nullptr || !events->is_array() || events->get_array().size() > kCompletedEventsMax)
     return fail(Reason::BAD_REQUEST, "events",

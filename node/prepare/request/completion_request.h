@@ -15,11 +15,9 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/facts/concerns/assessor.h"
 #include "node/ledger/rules.h"
+#include "node/prepare/ledger_view.h"
 #include "node/prepare/next_block.h"
 #include "node/prepare/request/row_request.h"
-#include "node/prepare/warnings/repeat_finder.h"
-#include "node/prepare/warnings/trader_directory.h"
-#include "node/prepare/warnings/warnings.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/confidential/prices.h"
@@ -41,16 +39,18 @@ struct TypedEvent {
 struct CompletionRequest {
   std::string key;                       ///< A public key in hex, or a party's code.
   std::optional<PublicKey> dry_run_key;  ///< The signing key. Set only for a dry run.
-  std::int32_t day{};                    ///< The signer's local date, in days since 1970-01-01.
+  std::optional<std::int32_t> day;       ///< The signer's local date, in days since 1970-01-01.
   std::vector<TypedEvent> events;
   bool keeps_consignee_name = false;        ///< As in SigningParty, for every event.
   std::vector<std::string> cancelled = {};  ///< The numbers that a register marks as cancelled.
+  bool is_batch = false;                    ///< True if nobody reviews each event by itself.
 };
 
 /// Parses {"key": KEY, "day": "2007-01-31", "events": [{"action": ...}, ...], "try": true}, where KEY is the signer's
-/// public key in hex or a party code such as BW, and "try" is optional, as is "consignee_named": true. A dry run of a
-/// register also has "rows", with one object for each event (see parse_row_details()). The optional "cancelled" lists
-/// up to kCompletedEventsMax numbers. Fails with BAD_REQUEST, or without "try" with the error of a malformed event.
+/// public key in hex or a party code such as BW, and "day", "try", "batch" and "consignee_named" are optional. A dry
+/// run of a register also has "rows", with one object for each event (see parse_row_details()). The optional
+/// "cancelled" lists up to kCompletedEventsMax numbers. Fails with BAD_REQUEST, or without "try" with the error of a
+/// malformed event.
 Result<CompletionRequest> parse_completion_request(const std::string& body);
 
 /// The parts of a node's status that completion needs.
@@ -60,7 +60,6 @@ struct LedgerStatus {
   LedgerStatus(const Status& status)  // NOLINT(google-explicit-constructor)
       : ledger_time{status.ledger_time_ms()},
         block(next_block(ledger_time, TimeMs{status.block_time_ms()}, Epoch{status.epoch()})),
-        height(status.final_height()),
         chain_id(status.chain_id()),
         is_progressing(status.progressing()),
         why(status.why()),
@@ -68,7 +67,6 @@ struct LedgerStatus {
 
   TimeMs ledger_time;
   ledger::BlockInfo block;  ///< The next block.
-  std::uint64_t height;     ///< That of the newest final block.
   std::string chain_id;
   bool is_progressing;
   std::string why;                   ///< The reason why the node is not progressing.
@@ -80,10 +78,7 @@ struct CompletionContext {
   const StateReader& state;  ///< The real state, without revealed prices. REQUIRES: the genesis state is applied.
   LedgerStatus status;
   TimeMs genesis_time;
-  /// Always receives the exporter's code. If it is empty, prices and weights are not compared with usual ones.
-  UsualLookup usual = {};
-  /// If it is empty, a new certificate is not compared with those on the ledger, and no sources can be allocated.
-  TableLookup tables = {};
+  Lookups lookups = {};
   ValueOpener open = {};  ///< If it is empty, the sender may open no value.
   /// If it is set, `open` is used only for the values that stand in a certificate of `state` that passes.
   RevealedState::Filter may_open = {};
@@ -97,13 +92,11 @@ struct CompletionContext {
   const StateReader* proven_state = nullptr;
   /// The traders' messages, if the sender is an officer of the node's government.
   decltype(facts::Audience::messages) messages = {};
-  /// Finds the registered traders. It is empty if the sender may not list them.
-  RecordLister list_records = {};
 };
 
 /// Returns {"events": [{"event": {...}, "filled": ["usd"], "doubts": [...]}, ...]}. "event" is the event to sign,
 /// "filled" names the fields that were filled in, and "doubts" lists warnings. Each entry also has the other keys of
-/// add_to_json() in concerns/advice.h. Unless it has "refusal" or "on_ledger", it has "bytes": the canonical v1::Event
+/// add_to_json() in advice.h. Unless it has "refusal" or "on_ledger", it has "bytes": the canonical v1::Event
 /// of "event", in hex.
 ///
 /// A dry run applies the events in order. An event that the ledger would refuse then also has "refusal", from

@@ -24,7 +24,6 @@ namespace {
 
 using ledger::concat;
 
-constexpr std::string_view kRecordedExport = "recorded_export";
 /// A warning names at most this many lots.
 constexpr std::size_t kWarnedLotsMax = 5;
 

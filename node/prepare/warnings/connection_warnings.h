@@ -19,8 +19,10 @@ inline constexpr std::string_view kOpeningStock = "opening_stock";
 /// The warning that a re-export takes goods from an opening stock that may have been counted after they left. Its
 /// "remedy" is "name_lot" if the sources are allocated.
 inline constexpr std::string_view kOpeningLot = "opening_lot";
+/// The warning that the event issues a shipment which its importer has recorded from paper.
+inline constexpr std::string_view kRecordedExport = "recorded_export";
 
-/// Appends kOpeningStock, kOpeningLot, "recorded_export", "recorded_number" and "issued_again", as far as they apply.
+/// Appends kOpeningStock, kOpeningLot, kRecordedExport, "recorded_number" and "issued_again", as far as they apply.
 /// REQUIRES: the genesis state is applied.
 void add_connection_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
                              DeclaredLots& lots, std::vector<EventWarning>& warnings);

@@ -63,9 +63,9 @@ class Allocating : public testing::Test {
 
   json::array entries(const std::vector<json::object>& events, const Signer& signer) {
     const auto height = std::stoull(ledger_.rows("SELECT height FROM tables").front());
-    CompletionContext context{
-        .state = world_.state(), .status = WorldStatus{world_.now(), height + lag_}, .genesis_time = {}};
-    context.tables = [&](const std::string& target) -> std::optional<TableResponse> {
+    CompletionContext context{.state = world_.state(), .status = WorldStatus{world_.now()}, .genesis_time = {}};
+    context.lookups.height = height + lag_;
+    context.lookups.tables = context.lookups.stock = [&](const std::string& target) -> std::optional<TableResponse> {
       return TableResponse{tables::to_json(tables::run_query(database_, tables::parse_query(target).value()).value())};
     };
     const json::object body{{"key", signer.public_key().hex()},

@@ -8,6 +8,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "node/facts/verdicts/printed_certificate.h"
 #include "node/prepare/advice.h"
+#include "node/prepare/preparer.h"
 #include "tests/unit/prepare/concern_fixture.h"
 #include "tests/world/ledger.h"
 
@@ -24,8 +25,9 @@ void report_duplicate_of(test::World& world, const std::string& number, const st
 }
 
 Advice advice_for(const test::World& world, const std::string& party, const test::AnyEvent& event) {
-  return advise({.state = world.state(), .signer = {party, world.now()}, .usual = [](auto&) { return std::nullopt; }},
-                event.event);
+  return Preparer(Lookups())
+      .review_signed({world.state(), world.state(), world.state(), world.now()}, party, event.event)
+      .advice;
 }
 
 facts::CertificateAssessment assessment_for(const test::World& world, const std::string& number,

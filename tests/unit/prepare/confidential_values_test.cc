@@ -35,7 +35,7 @@ class ConfidentialCompletion : public testing::Test {
     const json::object body{
         {"key", signer.public_key().hex()}, {"day", format_date(world_.today())}, {"try", true}, {"events", events}};
     CompletionContext context{.state = world_.state(), .status = WorldStatus{world_.now()}, .genesis_time = {}};
-    context.usual = [](const std::string&) { return Usual{.carat_cents = 10'000}; };
+    context.lookups.usual = [](const std::string&) { return Usual{.carat_cents = 10'000}; };
     if (opens) context.open = keyring_.opener();
     context.may_open = std::move(may_open);
     const CompletionRequest request = parse_completion_request(json::serialize(body)).value();

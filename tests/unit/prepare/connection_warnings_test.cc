@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "node/prepare/consequences.h"
 #include "proto/base/civil_time.h"
 #include "proto/text/message_json.h"
 #include "tests/unit/rules_4/partial_world.h"
@@ -48,7 +49,8 @@ class JoiningWithHistory : public testing::TestWithParam<std::uint32_t> {
     add_connection_warnings(world_.state(), input.event, {party, world_.now()}, lots, warnings);
     std::string text;
     for (const EventWarning& one : warnings) text.append(one.name).append(":").append(text_at(one.values, "remedy"));
-    return check_not_recorded(warnings) ? text : text + " refused";
+    Advice advice{warnings, {}};
+    return draw_consequences({Way::kCommand, input.event, {}}, advice) ? text + " refused" : text;
   }
   Lines duties(const std::string& number) {
     return played_.rows("SELECT duty_id FROM today WHERE about = '" + number + "' ORDER BY 1");

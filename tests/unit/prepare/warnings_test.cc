@@ -9,6 +9,7 @@
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/roll.pb.h"
 #include "node/ledger/voting_set.h"
+#include "node/prepare/consequences.h"
 #include "node/prepare/warnings/report_warnings.h"
 #include "node/prepare/warnings/territory_warnings.h"
 #include "node/prepare/warnings/trader_warnings.h"
@@ -212,9 +213,13 @@ TEST(Warnings, TellAPossibleNameFromAnUnregisteredPseudonym) {
   EXPECT_EQ(names(warned("IN", "IN-CODE")), "") << "the record may be hidden from this reader";
   const auto warnings = warned("AO", "Gems24");
   EXPECT_EQ(names(warnings), "possible_name");
-  EXPECT_TRUE(check_no_name_converted(warnings, {{"importer_trader", "GEMS24"}}));
-  EXPECT_FALSE(check_no_name_converted(warnings, {{"importer_trader", "Gems24"}}));
-  EXPECT_FALSE(check_no_name_converted(warnings, {{"importer_name", "GEMS24"}}));
+  const auto may_sign = [&](const boost::json::object& typed) {
+    Advice advice{warnings, {}};
+    return !draw_consequences({Way::kCommand, {}, typed}, advice);
+  };
+  EXPECT_TRUE(may_sign({{"importer_trader", "GEMS24"}}));
+  EXPECT_FALSE(may_sign({{"importer_trader", "Gems24"}}));
+  EXPECT_FALSE(may_sign({{"importer_name", "GEMS24"}}));
   EXPECT_EQ(trader_pseudonym("Gem trader Ltd"), "Gem trader Ltd");
 }
 

@@ -13,8 +13,6 @@ namespace kimberlite::test {
 /// Stands in for v1::GetStatusResponse.
 struct WorldStatus {
   TimeMs now;
-  std::uint64_t height = 0;
-  [[nodiscard]] std::uint64_t final_height() const { return height; }
   [[nodiscard]] std::int64_t ledger_time_ms() const { return now.value; }
   [[nodiscard]] std::int64_t block_time_ms() const { return now.value; }
   [[nodiscard]] static std::uint64_t epoch() { return 1; }
