@@ -11,8 +11,10 @@
 #include "kimberlite/v1/stock.pb.h"
 #include "node/facts/concerns/certificate_steps.h"
 #include "node/facts/rules_view.h"
+#include "node/facts/state_view.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/transaction.h"
+#include "node/prepare/corrections/blocking_reexports.h"
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/rows/paper_history.h"
 #include "node/prepare/seals.h"
@@ -99,6 +101,20 @@ Review Preparer::review(const LedgerView& ledger, const Intention& intention) {
 Review Preparer::review_signed(const LedgerView& ledger, const std::string& party, const v1::Event& event) {
   Review result{{event, {}}};
   assess(ledger, {Way::kCommand, event, event_to_json(event), {.holder = {}, .party = party}}, result);
+  return result;
+}
+
+std::optional<WriteOffMove> Preparer::explain(const LedgerView&, const RefusedEvent& refused, Error& refusal) {
+  name_blocking_reexports(lookups_.stock, refused.event, reason_name(refusal.reason), refusal.field, refusal.message);
+  return std::nullopt;
+}
+
+Review Preparer::review_after(const WriteOffMove& move, const LedgerView& ledger, const Intention& intention) {
+  allocator_.note_changes(move.changes);
+  // The changed records have no revealed prices, and an event that names its carats is completed as before.
+  const facts::StateView visible = facts::state_with(ledger.visible, move.changes);
+  Review result = review({ledger.stored, visible, ledger.revealed, ledger.now, ledger.audience}, intention);
+  result.advice.warnings.insert(result.advice.warnings.begin(), move.warnings.begin(), move.warnings.end());
   return result;
 }
 

@@ -22,6 +22,7 @@
 #include "node/prepare/stock/allocation.h"
 #include "node/prepare/stock/allocator.h"
 #include "node/prepare/stock/declared_lots.h"
+#include "node/prepare/stock/write_off_move.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::prepare {
@@ -63,6 +64,13 @@ class Preparer {
   Review review(const LedgerView& ledger, const Intention& intention);
   /// Reviews an event that is already signed, without changing it.
   Review review_signed(const LedgerView& ledger, const std::string& party, const v1::Event& event);
+
+  /// Adds the re-exports and write-offs that cause `refusal` to its message. Returns a move if that frees the carats.
+  /// Other refusals stay as they are, and cost no lookup. The refusal's field is named as in JSON.
+  std::optional<WriteOffMove> explain(const LedgerView& ledger, const RefusedEvent& refused, Error& refusal);
+  /// Reviews the refused event again, as it will be after the move. The advice begins with the move's warnings. Later
+  /// allocations assume that the move was made.
+  Review review_after(const WriteOffMove& move, const LedgerView& ledger, const Intention& intention);
 
   /// Returns the allocator, which must hear of the events that are accepted between two reviews.
   Allocator& allocator() { return allocator_; }
