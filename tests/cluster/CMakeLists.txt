@@ -66,7 +66,8 @@ foreach(script IN ITEMS
     operations/backup operations/backup_options operations/generated_client operations/later_peer operations/locked_office
     operations/mirror operations/monitor operations/reload operations/setup_command operations/web_proxy
     private_data/losses private_data/mishaps reading/workbook
-    submitting/company_names submitting/corrections submitting/paper_history submitting/restrictions)
+    submitting/company_names submitting/corrections submitting/paper_history submitting/restrictions
+    submitting/ways_in)
   kimberlite_script_test(${script})
 endforeach()
 kimberlite_script_test(confidential/commands confidential_commands)

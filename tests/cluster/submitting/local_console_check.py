@@ -8,8 +8,6 @@ nodes through proxies that record every byte of their requests.
 
 import base64
 import contextlib
-import datetime
-import json
 import os
 import pathlib
 import re
@@ -21,15 +19,13 @@ import sys
 import threading
 import time
 import tomllib
-import urllib.error
-import urllib.request
+
+from local_console import WAIT_SECONDS_MAX, Console, message, request, varint
 
 PRICE, CENTS = "20524.27", 2052427
 COMPANY = {"trader": "BW-TRADER-01", "name": "Sample Gems NV"}
-WAIT_SECONDS_MAX = 60
 kimberlite, folder, own_node_pid = sys.argv[1], pathlib.Path(sys.argv[2]), int(sys.argv[3])
 recorded = []  # the bytes that each connection sent to a foreign node
-direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
 def pump(source, target, copy):
@@ -58,20 +54,6 @@ def recording_proxy(address):
     return "127.0.0.1:%d" % listener.getsockname()[1]
 
 
-def varint(number):
-    return bytes([number]) if number < 128 else bytes([number & 127 | 128]) + varint(number >> 7)
-
-
-def message(*fields):
-    """Encodes a protobuf message from pairs of a field number and an integer or bytes."""
-    return b"".join(
-        varint(tag << 3) + varint(value)
-        if isinstance(value, int)
-        else varint(tag << 3 | 2) + varint(len(value)) + value
-        for tag, value in fields
-    )
-
-
 def was_sent(*secrets):
     return any(secret in connection for connection in recorded for secret in secrets)
 
@@ -80,67 +62,8 @@ def price_was_sent():
     return was_sent(PRICE.encode(), b"%d" % CENTS, varint(CENTS), CENTS.to_bytes(8, "little"))
 
 
-def request(url, body=None, headers=None):
-    data = json.dumps(body).encode() if isinstance(body, dict) else body
-    try:
-        response = direct.open(urllib.request.Request(url, data, headers or {}), timeout=WAIT_SECONDS_MAX)
-    except urllib.error.HTTPError as error:
-        response = error
-    text = response.read().decode()
-    return response.status, json.loads(text) if text.startswith(("{", "[")) else text
-
-
 def expect(actual, wanted):
     assert actual == wanted, f"{actual!r} instead of {wanted!r}"
-
-
-class Console:
-    """A running local console with a signed-in browser."""
-
-    def __init__(self, stack, home, holder, *options):
-        process = subprocess.Popen(
-            [kimberlite, "--home", home, "console", "--port", "0", *options], stdout=subprocess.PIPE, text=True
-        )
-        stack.callback(process.wait)
-        stack.callback(process.terminate)
-        greeting = "".join(process.stdout.readline() for _ in range(5))
-        self.url = re.search(r"http://[\d.:]+", greeting)[0]
-        code = re.search(r"code: (\S+)", greeting)[1]
-        self.session = {"X-Kimberlite-Desk": request(self.url + "/desk/enter", code.encode())[1]["secret"]}
-        keys = request(self.url + "/desk/keys", None, self.session)[1]
-        self.user = next(key for key in keys if key["holder"] == holder)
-        self.key = self.user["public_key"]
-
-    def sign(self, tag, payload):
-        return request(f"{self.url}/desk/sign/{self.key}", b"kimberlite/v1/" + tag + b"\n" + payload, self.session)
-
-    def signed(self, tag, payload):
-        signature = self.sign(tag, payload)[1]["signature"]
-        return message((1, payload), (2, bytes.fromhex(self.key)), (3, bytes.fromhex(signature)))
-
-    def header(self, status):
-        """Returns the first fields of an access token or an envelope."""
-        return message((1, bytes.fromhex(status["chain_id"])), (2, self.user["party"].encode()))
-
-    def call(self, target, body=None, with_session=True):
-        """Makes a request as the pages do, with an access token for the node that the console has selected."""
-        status = request(self.url + "/v1/status")[1]
-        token = self.header(status) + message((3, status["participant"].encode()), (4, int(time.time() + 60) * 1000))
-        headers = {"Authorization": "Bearer " + base64.b64encode(self.signed(b"read-pass", token)).decode()}
-        return request(self.url + target, body, headers | (self.session if with_session else {}))
-
-    def completion(self, *events):
-        day = datetime.datetime.now(datetime.timezone.utc).date().isoformat()
-        return {"key": self.key, "day": day, "events": events, "try": True}
-
-    def complete(self, *events):
-        status, response = self.call("/v1/complete", self.completion(*events))
-        assert status == 200, response
-        return response["events"]
-
-    def envelope(self, event):
-        status = request(self.url + "/v1/status")[1]
-        return self.header(status) + message((3, int(time.time() + 600) * 1000), (4, os.urandom(16)), (5, event))
 
 
 def make_home(party):
