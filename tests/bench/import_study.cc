@@ -1,10 +1,11 @@
-// Measures the time and memory that `kimberlite import --check` needs for large registers, as CSV and as workbooks.
+// Measures the time and memory that `kimberlite import` needs for large registers.
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <zip.h>
 
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <filesystem>
 #include <fstream>
 #include <stdexcept>
@@ -24,6 +25,8 @@ namespace {
 /// More rows than an import accepts, but fewer than a sheet can have.
 constexpr std::size_t kTooManyRows = 1'040'000;
 constexpr int kExitRefused = 2;
+/// The newest rules version of release 0.5.0.
+constexpr std::uint32_t kLastRulesOfBaseline = 5;
 
 /// Returns the headings for row 0, and a valid certificate for any other row.
 std::vector<std::string> register_row(std::size_t row) {
@@ -93,10 +96,10 @@ struct ImportCost {
 };
 
 /// Samples the peak memory while the command runs, because wait4 would report this process's own peak if it is higher.
-ImportCost measure_import(const cluster::DaemonNetwork& network, const std::filesystem::path& file) {
+ImportCost measure_import(const cluster::DaemonNetwork& network, const std::vector<std::string>& command) {
   constexpr std::chrono::milliseconds kSampleInterval{2};
   const auto start = std::chrono::steady_clock::now();
-  const pid_t process = network.start_cli({"import", "--check", file.string()});
+  const pid_t process = network.start_cli(command);
   ImportCost cost;
   int status = 0;
   rusage usage{};
@@ -119,6 +122,30 @@ ImportCost measure_import(const cluster::DaemonNetwork& network, const std::file
 
 }  // namespace
 
+bool compare_imports(const ImportStudy& study, ReportText& text) {
+  text.line("\n| client | seconds | processor seconds | peak MB | time to baseline | memory to baseline |");
+  text.line("|---|---:|---:|---:|---:|---:|");
+  ImportCost baseline;
+  for (const std::string& client : {study.baseline_client, std::string()}) {
+    cluster::DaemonNetwork network({.voters = 1, .rules = kLastRulesOfBaseline, .cli = client});
+    network.start_all();
+    if (!network.wait_all_ready()) return false;
+    const auto file = network.folder() / "register.csv";
+    // The first import of a layout only shows its columns.
+    write_csv(file, 1);
+    if (measure_import(network, {"import", "--check", file.string()}).exit_code != 0) return false;
+    write_csv(file, study.rows);
+    const ImportCost cost = measure_import(network, {"import", file.string()});
+    if (cost.exit_code != 0) return false;
+    if (!client.empty()) baseline = cost;
+    const auto peak = static_cast<double>(cost.peak_bytes);
+    text.line("| %s | %.1f | %.1f | %.1f | %.2f | %.2f |", client.empty() ? "this build" : "baseline", cost.seconds,
+              cost.processor_seconds, peak / 1e6, cost.seconds / baseline.seconds,
+              peak / static_cast<double>(baseline.peak_bytes));
+  }
+  return true;
+}
+
 bool study_import(const ImportStudy& study, const MachineLimits& limits, ReportText& text) {
   cluster::DaemonNetwork network({.voters = 1});
   network.start_all();
@@ -130,7 +157,7 @@ bool study_import(const ImportStudy& study, const MachineLimits& limits, ReportT
     for (const std::string name : {"register.csv", "register.xlsx"}) {
       const auto file = network.folder() / name;
       (name.ends_with(".csv") ? write_csv : write_workbook)(file, rows);
-      const ImportCost cost = measure_import(network, file);
+      const ImportCost cost = measure_import(network, {"import", "--check", file.string()});
       is_expected = is_expected && cost.exit_code == (rows == kTooManyRows ? kExitRefused : 0);
       text.line("| %s | %zu | %.1f | %s | %.1f | %.1f | %.0f | %.2f |", name.c_str(), rows,
                 static_cast<double>(std::filesystem::file_size(file)) / 1e6,

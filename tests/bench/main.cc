@@ -292,6 +292,10 @@ void add_options(CLI::App& app, Options& options) {
   imports->add_option("--rows", options.imports.rows, "Number of certificates")
       ->check(CLI::Range(1, 500'000))
       ->capture_default_str();
+  imports
+      ->add_option("--baseline", options.imports.baseline_client,
+                   "Instead, compare a whole import with this kimberlite program's")
+      ->check(CLI::ExistingFile);
   for (auto* study :
        {add_worldwide_study(app, options), add_bulk_import_study(app, options), add_history_study(app, options),
         add_sustained_study(app, options), sizes, recovery, loss, add_documents_study(app, options.documents), soak,
@@ -332,6 +336,7 @@ bool run(const Options& options, ReportText& text) {
   if (options.study == "growth") return study_growth(options.growth, text);
   if (options.study == "allocation") return study_allocation(options.allocation, text);
   if (options.study == "years") return study_years(options.years, text);
+  if (!options.imports.baseline_client.empty()) return compare_imports(options.imports, text);
   if (options.study == "import") return study_import(options.imports, limits, text);
   if (options.study == "soak") return study_soak(options.soak, text);
   return study_network(options.network, limits, text);

@@ -171,7 +171,11 @@ bool study_years(const YearsStudy& study, ReportText& text);
 
 struct ImportStudy {
   std::size_t rows = 100'000;
+  std::string baseline_client;  ///< The path of another build's `kimberlite`, or empty.
 };
+/// Imports a register of `rows` certificates with the baseline's client and with this build's, each on a new network.
+/// Also returns false if an import fails.
+bool compare_imports(const ImportStudy& study, ReportText& text);
 /// Measures `kimberlite import --check` for a register of `rows` certificates, and for one with too many rows. Also
 /// returns false if the first is not accepted or the second is not refused.
 bool study_import(const ImportStudy& study, const MachineLimits& limits, ReportText& text);
