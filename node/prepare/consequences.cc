@@ -9,6 +9,7 @@
 #include "node/prepare/warnings/price_warnings.h"
 #include "node/prepare/warnings/trader_warnings.h"
 #include "proto/base/formats.h"
+#include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::prepare {
@@ -49,13 +50,14 @@ bool gives_own_reason(const Occurrence& found) {
   return !found.circumstances.is_of_register && !found.circumstances.event.receipt_confirm().cause().empty();
 }
 
-/// An officer decided about a source when its goods were received.
-bool is_about_own_goods(const Occurrence& found) {
-  return found.concern != nullptr && found.concern->source.empty();
+/// An exporter knows that its own paper is genuine, and an officer decided about a source on receiving it.
+bool receives_the_goods(const Occurrence& found) {
+  return found.concern != nullptr && found.concern->source.empty() &&
+         event_name(found.circumstances.event).starts_with("receipt.");
 }
 
 bool ends_hold(const Occurrence& found) {
-  return is_about_own_goods(found) && found.circumstances.event.has_receipt_confirm() &&
+  return receives_the_goods(found) && found.circumstances.event.has_receipt_confirm() &&
          !found.circumstances.is_held_by_batch;
 }
 
@@ -91,8 +93,8 @@ constexpr auto kFindingRules = [] {
       // Released difference: a program may report broken seals by omitting the flag.
       {kSealsUnconfirmed,       {kAvoid,  kWarn,   kAvoid,  kAvoid}},
       {"held",                  {kWarn,   kWarn,   kStop,   kStop},   ends_hold},
-      {"number_reported",       {kWarn,   kWarn,   kStop,   kStop},   is_about_own_goods},
-      {"duplicate_before_loss", {kWarn,   kWarn,   kStop,   kStop},   is_about_own_goods},
+      {"number_reported",       {kWarn,   kWarn,   kStop,   kStop},   receives_the_goods},
+      {"duplicate_before_loss", {kWarn,   kWarn,   kStop,   kStop},   receives_the_goods},
       {"presented_twice",       {kWarn,   kWarn,   kWarn,   kWarn},   gives_own_reason},
   });
   // clang-format on
