@@ -17,12 +17,11 @@
 
 #include "cli/certificates/certificate_verdict.h"
 #include "cli/commands/commands.h"
-#include "cli/event/certificate_records.h"
-#include "cli/event/offline_completion.h"
 #include "cli/event/value_display.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/listed_concerns.h"
 #include "cli/nodes/trader_messages.h"
+#include "cli/signing/certificate_records.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/record_table.h"
 #include "kimberlite/v1/corrections.pb.h"

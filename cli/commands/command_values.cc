@@ -17,12 +17,12 @@
 
 #include "cli/audit/value_export.h"
 #include "cli/commands/commands.h"
-#include "cli/event/certificate_records.h"
 #include "cli/home/files.h"
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/value_reader.h"
 #include "cli/proofs/comparison_summary.h"
+#include "cli/signing/certificate_records.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/state_key.h"
 #include "cli/terminal/table.h"

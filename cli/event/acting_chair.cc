@@ -1,6 +1,6 @@
 #include "cli/event/acting_chair.h"
 
-#include "cli/event/certificate_records.h"
+#include "cli/signing/certificate_records.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/rules_view.h"
 #include "node/ledger/lookups/chair_and_council.h"

@@ -8,7 +8,6 @@
 
 #include "cli/event/acting_chair.h"
 #include "cli/event/admission_offer.h"
-#include "cli/event/certificate_records.h"
 #include "cli/event/confirmation.h"
 #include "cli/event/corrections/pending_record.h"
 #include "cli/event/event_fields.h"
@@ -25,6 +24,7 @@
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/trader_messages.h"
+#include "cli/signing/certificate_records.h"
 #include "cli/signing/dry_run_ledger.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"

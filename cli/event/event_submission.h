@@ -12,7 +12,6 @@
 #include <vector>
 
 #include "cli/documents/attachments.h"
-#include "cli/event/certificate_signer.h"
 #include "cli/event/event_verbs.h"
 #include "cli/event/keys/review_arguments.h"
 #include "cli/event/possession_proofs.h"
@@ -26,6 +25,7 @@
 #include "cli/nodes/submitter.h"
 #include "cli/nodes/value_reader.h"
 #include "cli/signing/cached_ledger.h"
+#include "cli/signing/certificate_signer.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/prepare/advice.h"

@@ -4,10 +4,10 @@
 
 #include "cli/event/corrections/correction_text.h"
 #include "cli/event/event_submission.h"
-#include "cli/import/keys/correction_keys.h"
 #include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/proven_records.h"
 #include "cli/signing/cached_ledger.h"
+#include "cli/signing/correction_keys.h"
 #include "node/facts/corrected_fields.h"
 #include "node/facts/state_view.h"
 #include "node/facts/verdicts/certificate_ids.h"

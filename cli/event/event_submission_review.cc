@@ -10,7 +10,6 @@
 #include <utility>
 #include <vector>
 
-#include "cli/event/certificate_records.h"
 #include "cli/event/confirmation.h"
 #include "cli/event/event_submission.h"
 #include "cli/event/next_step.h"
@@ -18,6 +17,7 @@
 #include "cli/import/validator_change.h"
 #include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/record_pages.h"
+#include "cli/signing/certificate_records.h"
 #include "cli/terminal/table.h"
 #include "node/facts/concerns/assessor.h"
 #include "node/facts/verdicts/certificate_ids.h"

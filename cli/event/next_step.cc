@@ -6,8 +6,8 @@
 #include <string_view>
 #include <utility>
 
-#include "cli/event/certificate_records.h"
 #include "cli/event/event_verbs.h"
+#include "cli/signing/certificate_records.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/keys.pb.h"
 #include "kimberlite/v1/motions.pb.h"

@@ -7,12 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "cli/event/certificate_records.h"
 #include "cli/event/event_verbs.h"
 #include "cli/home/signing.h"
+#include "cli/signing/certificate_records.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/stock.pb.h"
-#include "node/ledger/genesis_state.h"
 #include "node/prepare/completion.h"
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/empty_field.h"
@@ -50,12 +49,6 @@ std::vector<std::string> options_needing_ledger(const v1::Event& event, const bo
 }
 
 }  // namespace
-
-RemoteState genesis_records(const GenesisDocument& genesis) {
-  RemoteState state([](const std::string&) -> Result<std::optional<std::string>> { return std::nullopt; });
-  state.apply(ledger::genesis_state(genesis));
-  return state;
-}
 
 Result<v1::Event> complete_offline(const GenesisDocument& genesis, const Signer& signer, TimeMs now,
                                    const v1::Event& event, const boost::json::object& typed) {

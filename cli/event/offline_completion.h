@@ -4,16 +4,12 @@
 #include <boost/json/object.hpp>
 
 #include "cli/home/wallet.h"
-#include "cli/nodes/remote_state.h"
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
-
-/// Returns a reader of the records that the genesis document defines.
-RemoteState genesis_records(const GenesisDocument& genesis);
 
 /// Fills in the defaults that need no current record, such as the signing office. `typed` is the JSON from which the
 /// event was parsed. Fails with UNAVAILABLE, and names the fields, if the user omitted any that only the ledger can

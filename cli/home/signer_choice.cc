@@ -6,7 +6,6 @@
 #include <set>
 
 #include "cli/home/token_key.h"
-#include "kimberlite/v1/documents.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/keys.pb.h"
@@ -158,12 +157,12 @@ Result<Signer> SignerChoice::root_or_substitute(const std::string& party, const 
   }
   // The root key is usually stored offline, so fall back to a delegate's key where the event allows it.
   auto own = wallet_.top_level_key(party);
-  if (own || !delegate_may_sign(kind, event, rules_version)) return own;
-  auto delegate = wallet_.only_key_of_kind(party, "delegate");
-  if (delegate) return delegate;
-  // Any office may manage its party's documents, and most home folders have only an office's key.
-  const bool is_about_document = kind.type->file() == v1::DocumentAdd::descriptor()->file();
-  auto any_office = is_about_document ? office_with_role(party, OfficeRole::kAny, "") : own;
+  if (own) return own;
+  if (delegate_may_sign(kind, event, rules_version))
+    if (auto delegate = wallet_.only_key_of_kind(party, "delegate")) return delegate;
+  // Most home folders have only an office's key. Where later rules added offices, they may sign only some cases.
+  const bool office_may_sign = std::ranges::count(kind.option->also_signed_by(), v1::EventOption::ANY_BODY) > 0;
+  auto any_office = office_may_sign ? office_with_role(party, OfficeRole::kAny, "") : own;
   return any_office ? any_office : own;
 }
 
@@ -204,8 +203,10 @@ Result<Signer> SignerChoice::find_key(const std::string& party, const v1::Event&
   const std::string stated = office_named_in(event);
   auto signer = stated.empty() ? office_with_role(party, role, number) : wallet_.office(party, stated);
   if (signer && event.has_certificate_issue()) issuing_office_[number] = signer->holder;
-  // An expert has no office, and a root key can stand in for one.
-  if (!signer && kind->option->on().starts_with("correction/"))
+  // An observer has no office, and a root key can stand in for one. It never settles a choice between offices, except
+  // that a correction may need both.
+  if (!signer && schema_lists_signer(*kind, v1::EventOption::OWN_KEY, rules_version) &&
+      (wallet_.key_files(party, "body-").empty() || kind->option->on().starts_with("correction/")))
     if (auto own = wallet_.top_level_key(party)) return own;
   return signer;
 }

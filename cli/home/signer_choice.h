@@ -42,8 +42,9 @@ class SignerChoice {
   ///   connected, so an exporting office signs the importer's event, and an importing office the exporter's.
   ///
   /// If the root key usually signs, an office signs only if `holder` names it, and a delegate only if the wallet has no
-  /// root key. With neither key, an office signs the events of documents. `rules_version` decides which events they may
-  /// sign. If it is unknown, leave that check to the ledger. An administrator signs the events of keys in either case.
+  /// root key. With neither key, an office signs if the schema's `also_signed_by` lists it. Likewise, the party's own
+  /// key stands in for a missing office. `rules_version` decides which events they may sign. If it is unknown, leave
+  /// that check to the ledger. An administrator signs the events of keys in either case.
   ///
   /// Fails with BAD_REQUEST if the key or the office does not exist, or if any hardware token has rejected a PIN. Fails
   /// with NOT_YET_IN_FORCE if `holder` names an office, but offices may sign the event only under later rules.

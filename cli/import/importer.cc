@@ -9,7 +9,7 @@
 #include "cli/home/token_key.h"
 #include "cli/import/admission_keys.h"
 #include "cli/import/genesis_line.h"
-#include "cli/import/keys/correction_keys.h"
+#include "cli/signing/correction_keys.h"
 #include "cli/signing/records_concerned.h"
 #include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/event.pb.h"

@@ -2,8 +2,7 @@
 
 #include <utility>
 
-#include "cli/event/certificate_records.h"
-#include "cli/event/offline_completion.h"
+#include "cli/signing/certificate_records.h"
 #include "kimberlite/v1/custody.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/proof.pb.h"

@@ -14,13 +14,13 @@
 #include <utility>
 #include <vector>
 
-#include "cli/event/certificate_records.h"
-#include "cli/event/certificate_signer.h"
 #include "cli/event/corrections/correction_text.h"
 #include "cli/event/event_verbs.h"
-#include "cli/import/keys/correction_keys.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/value_reader.h"
+#include "cli/signing/certificate_records.h"
+#include "cli/signing/certificate_signer.h"
+#include "cli/signing/correction_keys.h"
 #include "kimberlite/v1/stock.pb.h"
 #include "node/facts/rules_view.h"
 #include "node/facts/state_view.h"

@@ -1,11 +1,11 @@
 // Tests which record a printed number means, who signs an event on it, and how recorded certificates are displayed.
-#include "cli/event/certificate_signer.h"
+#include "cli/signing/certificate_signer.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "cli/audit/certificate_counts.h"
-#include "cli/event/certificate_records.h"
+#include "cli/signing/certificate_records.h"
 #include "cli/terminal/record_table.h"
 #include "cli/terminal/state_key.h"
 #include "proto/base/formats.h"

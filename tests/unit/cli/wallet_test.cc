@@ -9,6 +9,7 @@
 
 #include "cli/home/files.h"
 #include "cli/home/signer_choice.h"
+#include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/encoding.h"
@@ -131,6 +132,16 @@ TEST_F(SignerChoiceTest, ChoosesKeyByEventAndParty) {
   EXPECT_EQ(signer_of("EC", event), "EC/body-EC-AUTHORITY.key");
   event.mutable_receipt_confirm()->set_body("OTHER");
   EXPECT_EQ(signer_of("BW", event), "BW/body-OTHER.key");
+}
+
+TEST_F(SignerChoiceTest, FallsBackToAnotherKeyThatTheSchemaLists) {
+  const v1::Event note = make_event(v1::CertificateNote());
+  EXPECT_EQ(signer_of("WDC", note), "WDC/observer.key");
+  EXPECT_EQ(signer_of("BW", note), "BW/body-BW-AUTHORITY.key");
+  const v1::Event denial = make_event(v1::CertificateDeny());
+  EXPECT_EQ(signer_of("EC", denial), "EC/body-EC-AUTHORITY.key");
+  EXPECT_EQ(signer_of("BW", denial), "BW/root.key");
+  EXPECT_FALSE(choice_.choose("WDC", make_event(v1::CertificateClose())).has_value());
 }
 
 TEST_F(SignerChoiceTest, FallsBackToDelegateWithoutRootKey) {

@@ -10,6 +10,7 @@
 #include "cli/nodes/remote_state.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/error.h"
+#include "proto/genesis/genesis.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::cli {
@@ -24,6 +25,9 @@ std::string padded_if_recorded(const ClientConfig& config, std::int64_t timeout_
 
 /// Returns a reader that fetches each record from the first node that responds. REQUIRES: `config` outlives it.
 RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms);
+
+/// Returns a reader of the records that the genesis document defines.
+RemoteState genesis_records(const GenesisDocument& genesis);
 
 /// Prefetches the records that an assessment of the certificate with this number or id usually reads, in two round
 /// trips. The assessment fetches any other record itself. Fails as NodeClient::prefetch() does.

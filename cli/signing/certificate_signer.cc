@@ -1,9 +1,9 @@
-#include "cli/event/certificate_signer.h"
+#include "cli/signing/certificate_signer.h"
 
 #include <algorithm>
 #include <functional>
 
-#include "cli/event/certificate_records.h"
+#include "cli/signing/certificate_records.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/guidance/actions.h"

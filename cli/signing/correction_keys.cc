@@ -1,4 +1,4 @@
-#include "cli/import/keys/correction_keys.h"
+#include "cli/signing/correction_keys.h"
 
 #include <absl/strings/str_join.h>
 

@@ -1,4 +1,4 @@
-#include "cli/event/certificate_records.h"
+#include "cli/signing/certificate_records.h"
 
 #include <algorithm>
 #include <iterator>
@@ -9,6 +9,7 @@
 
 #include "cli/nodes/any_node.h"
 #include "node/facts/verdicts/certificate_ids.h"
+#include "node/ledger/genesis_state.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -71,6 +72,12 @@ std::string padded_if_recorded(const ClientConfig& config, std::int64_t timeout_
     return certificates_named(state, parsed.suggestion);
   });
   return records && !records->empty() && is_recorded_id(records->front().number()) ? parsed.suggestion : typed;
+}
+
+RemoteState genesis_records(const GenesisDocument& genesis) {
+  RemoteState state([](const std::string&) -> Result<std::optional<std::string>> { return std::nullopt; });
+  state.apply(ledger::genesis_state(genesis));
+  return state;
 }
 
 RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms) {
