@@ -75,7 +75,7 @@ Result<void> sign_proposal(const Context& context, const RecoveryArguments& opti
                 "the root key in the home folder is not the root key that the ledger records for " + party,
                 "Use the home folder that contains the current root key.");
   if (options.dry_run) return {};
-  if (!options.yes && !context.options.json && on_terminal() &&
+  if (!options.yes && !context.options.json && can_ask(context) &&
       !prompt_yes_no(context, "A signature cannot be withdrawn. Sign this recovery for " + party + "?"))
     return fail(Reason::BAD_REQUEST, "", "you did not confirm, so nothing was signed",
                 "To sign, run the command again.");

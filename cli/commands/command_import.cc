@@ -123,7 +123,7 @@ Result<void> show_reading(const Context& context, const ImportArguments& argumen
   if (arguments.check_only && !context.options.json && only_asks_to_dismiss(reading)) return {};
   if (reading.has_blocking_questions()) return std::unexpected(open_questions_error(place));
   if (arguments.check_only || reading.is_reviewed) return {};
-  if (on_terminal() && !context.options.json && arguments.file != kStandardInput)
+  if (!context.options.json && arguments.file != kStandardInput && can_ask(context))
     return confirm_sending(context) ? Result<void>()
                                     : fail(Reason::BAD_REQUEST, place, "you did not confirm, so nothing was sent",
                                            "To import the file, run the command again.");

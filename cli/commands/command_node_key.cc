@@ -99,7 +99,7 @@ Result<void> confirm_if_network_stops(const Context& context, const ClientConfig
   const auto warning = quorum_warning(change, status);
   if (!warning) return {};
   context.err << "warning: " << *warning << '\n';
-  if (yes || context.options.json || !on_terminal() || confirm_sending(context)) return {};
+  if (yes || context.options.json || !can_ask(context) || confirm_sending(context)) return {};
   return fail(Reason::BAD_REQUEST, "node replace", "you did not confirm, so nothing was sent",
               "To replace the node key, run the command again when more validators are online.");
 }

@@ -116,8 +116,8 @@ Result<void> publish_quarter(const Context& context, const PublishArguments& arg
     print_draft(context.out, draft);
     context.out << '\n';
   }
-  const bool asks = on_terminal() && !arguments.yes;
-  const bool sends = !arguments.dry_run && !draft.events.empty() && (!asks || confirm_sending(context));
+  const bool sends =
+      !arguments.dry_run && !draft.events.empty() && (arguments.yes || !can_ask(context) || confirm_sending(context));
   if (sends)
     for (const v1::Event& event : draft.events) TRY(send_draft_event(context, config, genesis, arguments.party, event));
   if (context.options.json) {

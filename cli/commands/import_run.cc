@@ -253,7 +253,7 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
     options.confirm_stock_warning = [&](const LineResult& row, const prepare::EventWarning& warning) {
       context.err << "warning: before sending line " << row.line << " (" << printable(row.subject)
                   << "): " << printable(warning.text) << '\n';
-      return !on_terminal() || context.options.json || arguments.file == kStandardInput || confirm_sending(context);
+      return context.options.json || arguments.file == kStandardInput || !can_ask(context) || confirm_sending(context);
     };
   const prepare::TableLookup lookup = make_table_lookup(config);
   options.tables = lookup;

@@ -40,6 +40,14 @@ bool on_terminal() {
   return isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1 && isatty(STDERR_FILENO) == 1;
 }
 
+bool can_ask(const Context& context) {
+  if (on_terminal()) return true;
+  static bool has_told = false;
+  if (isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) != 1 && !std::exchange(has_told, true))
+    context.err << "note: this command does not ask for confirmation, because its output does not go to a terminal.\n";
+  return false;
+}
+
 void print_for_signer(const Context& context, const std::string& party, const v1::Event& event,
                       const std::vector<ReferencedRecord>& referenced, const std::set<std::string>& as_declared,
                       bool is_confidential) {

@@ -19,6 +19,9 @@ namespace cli {
 
 /// Returns whether standard input, output and error are all terminals, so that the user can be prompted.
 bool on_terminal();
+/// Returns on_terminal(). If only standard output is redirected, the user may still expect a question, so the first
+/// call prints a note. Test all other conditions for asking first.
+bool can_ask(const Context& context);
 
 /// Prints the records that the event refers to, and then every field of the event, on standard error. Marks the
 /// fields whose JSON names are in `as_declared`.

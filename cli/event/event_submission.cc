@@ -511,7 +511,7 @@ void EventSubmission::apply_send_options(const EventArguments& arguments) {
   replaced_record_ = absl::AsciiStrToUpper(arguments.replaced_record);
   quorum_checked_ = arguments.quorum_checked;
   with_recovery_key_ = arguments.with_recovery_key;
-  prompts_user_ = !arguments.yes && !dry_run_ && save_.empty() && !context_.options.json && on_terminal();
+  prompts_user_ = !arguments.yes && !dry_run_ && save_.empty() && !context_.options.json && can_ask(context_);
 }
 
 Result<Verdict> EventSubmission::submit(const EventVerb& verb, EventArguments arguments) {

@@ -290,7 +290,7 @@ class GuidedReview {
     if (prints) print_theft_findings(found_, context_.out);
     const std::uint64_t shown = found_.acts.empty() ? 0 : found_.acts.back().sequence;
     TRY(check_review_choice(choice_, found_));
-    const bool prompts = may_ask && prints && on_terminal();
+    const bool prompts = may_ask && prints && can_ask(context_);
     const bool asks = prompts && !choice_.revoke_since && choice_.keys.empty() && choice_.entries.empty();
     if (asks) ask_what_to_end(context_, found_, choice_);
     Result<void> ended;

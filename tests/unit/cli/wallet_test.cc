@@ -13,6 +13,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/encoding.h"
+#include "proto/messages/event.h"
 #include "tests/unit/cli/test_log.h"
 #include "tests/world/events.h"
 #include "tests/world/must.h"
