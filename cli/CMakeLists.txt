@@ -23,7 +23,7 @@ file(CONFIGURE OUTPUT "${sample_files}" @ONLY CONTENT "@sample_source@};\n")
 set_source_files_properties("${sample_files}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Each unit that includes the option parser compiles much of it again, so those sources stay together.
 file(GLOB command_sources CONFIGURE_DEPENDS
-  commands/*.cc event/membership_fields.cc monitor/command_monitor.cc run.cc terminal/option_checks.cc)
+  commands/*.cc event/membership_fields.cc monitor/command_monitor.cc run.cc terminal/context.cc terminal/option_checks.cc)
 list(REMOVE_ITEM cli_sources ${command_sources})
 add_library(kimberlite_commands OBJECT ${command_sources})
 add_library(kimberlite_cli STATIC ${cli_sources} $<TARGET_OBJECTS:kimberlite_commands>

@@ -195,7 +195,8 @@ ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::
   const absl::Cleanup detach_stream = [] { failover_list().reset(nullptr); };
   const NodeConnection::Sharing connections;
   try {
-    return context.action ? context.action() : ExitCode::kUsage;
+    const CommandResult result = context.action ? context.action() : ExitCode::kUsage;
+    return result ? *result : context.report(result.error().error, result.error().code);
   } catch (const TokenFailure& failure) {
     return context.report(failure.error, ExitCode::kUsage);
   } catch (const std::exception& problem) {

@@ -218,24 +218,19 @@ void warn_of_earlier_forks(const Context& context, const std::filesystem::path& 
   if (!clear) context.err << "warning: " << printable(clear.error().message.text()) << '\n';
 }
 
-ExitCode audit(const Context& context, const AuditOptions& options) {
+CommandResult audit(const Context& context, const AuditOptions& options) {
   if (options.libsodium_only) frequent_signers().set_libsodium_only(true);
-  const auto genesis = open_trusted_genesis(context, options);
-  if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  auto source = open_log(context, options.tiles, &*genesis);
-  if (!source) return context.report(source.error());
-  const std::string source_name = (*source)->name();
-  const auto document_node = options.documents ? node_for_documents(context, *genesis) : NodeAddress();
-  if (!document_node) return context.report(document_node.error());
+  TRY_ASSIGN(const auto genesis, as_usage_error(open_trusted_genesis(context, options)));
+  TRY_ASSIGN(auto source, open_log(context, options.tiles, &genesis));
+  const std::string source_name = source->name();
+  TRY_ASSIGN(const auto document_node, options.documents ? node_for_documents(context, genesis) : NodeAddress());
   std::unique_ptr<TableFile> tables;
   bool decrypts_values = false;
   if (!options.sqlite.empty()) {
-    const auto keyring = keyring_for_tables(context.options, *genesis);
-    if (!keyring) return context.report(keyring.error(), ExitCode::kUsage);
-    decrypts_values = *keyring != nullptr;
-    auto made = TableFile::make(options.sqlite, *genesis, *keyring);
-    if (!made) return context.report(made.error(), ExitCode::kUsage);
-    tables = *std::move(made);
+    TRY_ASSIGN(const auto keyring, as_usage_error(keyring_for_tables(context.options, genesis)));
+    decrypts_values = keyring != nullptr;
+    TRY_ASSIGN(auto made, as_usage_error(TableFile::make(options.sqlite, genesis, keyring)));
+    tables = std::move(made);
   }
   std::unique_ptr<Progress> progress = std::make_unique<Progress>(context.err, "log entries", 0, false);
   const auto on_progress = [&](std::uint64_t done, std::uint64_t total) {
@@ -244,59 +239,57 @@ ExitCode audit(const Context& context, const AuditOptions& options) {
     progress->update(done);
   };
   std::vector<v1::DocumentRecord> listed;
-  const auto report = audit_log(**source, *genesis, on_progress, tables.get(), options.keep,
+  const auto report = audit_log(*source, genesis, on_progress, tables.get(), options.keep,
                                 options.documents ? document_collector(listed) : nullptr);
   progress->finish();
-  source->reset();  // Closes its connections, which the node limits.
+  source.reset();  // Closes its connections, which the node limits.
   const Result<void> written = tables ? tables->finish() : Result<void>();
-  if (!report) return context.report(report.error());
-  if (!written) return context.report(written.error());
+  TRY(report);
+  TRY(written);
   if (!report->resume_file_error.empty())
     context.err << "warning: the whole log was audited, because the audit could not resume from "
                 << printable(options.keep) << ": " << printable(report->resume_file_error) << '\n';
   if (context.options.json && (!options.documents || report->finding_count > 0))
-    print_json(context, *genesis, *report, source_name, progress->seconds(), {});
+    print_json(context, genesis, *report, source_name, progress->seconds(), {});
   if (report->finding_count > 0) {
     print_findings(context, *report);
     return ExitCode::kVerificationFailed;
   }
   if (!context.options.json) {
-    print_text(context, *genesis, *report, source_name, *progress);
+    print_text(context, genesis, *report, source_name, *progress);
     if (tables) context.out << "Wrote the verified ledger to the SQLite database " << options.sqlite << ".\n";
-    if (tables && has_confidential_values(*genesis))
+    if (tables && has_confidential_values(genesis))
       context.out
           << (decrypts_values
                   ? "It contains the confidential values that your keys decrypt, so only your account may read it.\n"
                   : "The confidential values in it are NULL. To decrypt your own, add --viewing-keys FOLDER.\n");
   }
-  if (const std::string old = describe_old_log(*genesis, report->last_block_time_ms).text(); !old.empty())
+  if (const std::string old = describe_old_log(genesis, report->last_block_time_ms).text(); !old.empty())
     context.err << "warning: " << (report->blocks == 0 ? "that log has no blocks, so its age is unknown." : old)
                 << '\n';
   warn_of_earlier_forks(context, source_name);
   if (!options.keep.empty()) warn_of_earlier_forks(context, std::filesystem::path(options.keep).parent_path());
   if (!options.documents) return ExitCode::kOk;
   const double seconds = progress->seconds();
-  const auto documents = audit_documents(context, *document_node, listed);
+  const auto documents = audit_documents(context, document_node, listed);
   if (context.options.json)
-    print_json(context, *genesis, *report, source_name, seconds, documents ? std::optional(*documents) : std::nullopt);
+    print_json(context, genesis, *report, source_name, seconds, documents ? std::optional(*documents) : std::nullopt);
   else if (documents)
     documents->print(context.out);
   return documents ? documents->exit_code() : context.report(documents.error());
 }
 
-ExitCode mirror(const Context& context, const AuditOptions& options) {
-  const auto genesis = open_trusted_genesis(context, options);
-  if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  const auto source = open_log(context, options.tiles, &*genesis);
-  if (!source) return context.report(source.error());
+CommandResult mirror(const Context& context, const AuditOptions& options) {
+  TRY_ASSIGN(const auto genesis, as_usage_error(open_trusted_genesis(context, options)));
+  TRY_ASSIGN(const auto source, open_log(context, options.tiles, &genesis));
   std::unique_ptr<Progress> progress = std::make_unique<Progress>(context.err, "tiles", 0, false);
-  const auto report = mirror_log(**source, *genesis, options.out, [&](std::uint64_t done, std::uint64_t total) {
+  const auto report = mirror_log(*source, genesis, options.out, [&](std::uint64_t done, std::uint64_t total) {
     if (total != progress->total())
       progress = std::make_unique<Progress>(context.err, "tiles", total, Progress::stderr_is_terminal());
     progress->update(done);
   });
   progress->finish();
-  if (!report) return context.report(report.error());
+  TRY(report);
   warn_of_earlier_forks(context, options.out);
   if (report->repaired > 0)
     context.err << "warning: replaced " << format_count(report->repaired) << " damaged "
@@ -329,12 +322,10 @@ Result<ValidatorSet> find_signers(const Context& context, const AuditOptions& op
 using PrintSigners =
     std::function<void(const Context& context, const ValidatorSet& signers, const std::string& origin)>;
 
-ExitCode show_signers(const Context& context, const AuditOptions& options, const PrintSigners& print) {
-  const auto genesis = open_trusted_genesis(context, options);
-  if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  const auto signers = find_signers(context, options, *genesis);
-  if (!signers) return context.report(signers.error());
-  print(context, *signers, genesis->genesis->network_name());
+CommandResult show_signers(const Context& context, const AuditOptions& options, const PrintSigners& print) {
+  TRY_ASSIGN(const auto genesis, as_usage_error(open_trusted_genesis(context, options)));
+  TRY_ASSIGN(const auto signers, find_signers(context, options, genesis));
+  print(context, signers, genesis.genesis->network_name());
   return ExitCode::kOk;
 }
 
@@ -409,24 +400,18 @@ void add_audit_commands(CLI::App& app, Context& context) {
       "--documents, the files come from the node that --http names, or else from the first configured node that "
       "responds. The exit code is 4 if a file is damaged, and 5 if the node lacks or refuses one. Documents that your "
       "key may not read are listed, but do not change the exit code.");
-  audit_command->callback([&context, audit_options] {
-    context.action = [&context, audit_options] { return audit(context, *audit_options); };
-  });
+  context.on_run(*audit_command, [&context, audit_options] { return audit(context, *audit_options); });
   auto* mirror_command =
       app.add_subcommand("mirror", "Copy the log to a folder that you can audit or publish (C2SP tlog-tiles format)");
   const auto mirror_options = std::make_shared<AuditOptions>();
   add_source_options(*mirror_command, *mirror_options);
   mirror_command->add_option("--out", mirror_options->out, "Folder to create or update")->required()->type_name("DIR");
-  mirror_command->callback([&context, mirror_options] {
-    context.action = [&context, mirror_options] { return mirror(context, *mirror_options); };
-  });
+  context.on_run(*mirror_command, [&context, mirror_options] { return mirror(context, *mirror_options); });
   const auto add_signers_command = [&](const char* name, const char* help, const PrintSigners& print) {
     auto* command = app.add_subcommand(name, help);
     const auto options = std::make_shared<AuditOptions>();
     add_source_options(*command, *options);
-    command->callback([&context, options, print] {
-      context.action = [&context, options, print] { return show_signers(context, *options, print); };
-    });
+    context.on_run(*command, [&context, options, print] { return show_signers(context, *options, print); });
   };
   add_signers_command(
       "log-keys", "Print the public keys that third-party log tools need to verify the log (C2SP signed-note format)",

@@ -233,21 +233,21 @@ bool was_corrected_since(const PrintedCode& code, const Result<LedgerReport>& re
 }
 
 /// Checks a number and a revision, which were typed or are all that the code has.
-ExitCode check_revision(const Context& context, const std::string& typed_number, const std::string& typed_revision) {
+CommandResult check_revision(const Context& context, const std::string& typed_number,
+                             const std::string& typed_revision) {
   const auto config = load_client_config(context.options);
   const std::string number =
       parse_typed_id(config ? padded_if_recorded(*config, context.timeout_ms(), typed_number) : typed_number).number;
   if (number.empty())
     return context.report({Reason::MALFORMED_NUMBER, "CODE", invalid_number_message(typed_number)}, ExitCode::kUsage);
-  const auto revision = facts::parse_revision(typed_revision);
-  if (!revision) return context.report(revision.error(), ExitCode::kUsage);
-  if (!config) return context.report(config.error());
+  TRY_ASSIGN(const auto revision, as_usage_error(facts::parse_revision(typed_revision)));
+  TRY(config);
   auto report =
-      ask_ledger(context, *config, {.number = number, .stated_centicarats = {}, .revision = *revision}, nullptr, "");
+      ask_ledger(context, *config, {.number = number, .stated_centicarats = {}, .revision = revision}, nullptr, "");
   if (!report && report.error().reason == Reason::NOT_A_PARTICIPANT)
     report.error().message.add_remedy("Anybody can run the public check: `kimberlite query check number=" + number +
-                                      " revision=" + std::to_string(*revision) + "`.");
-  if (!report) return context.report(report.error());
+                                      " revision=" + std::to_string(revision) + "`.");
+  TRY(report);
   if (context.options.json) {
     json::object response{{"number", number}};
     add_checked_copy(*report, response);
@@ -262,17 +262,15 @@ ExitCode check_revision(const Context& context, const std::string& typed_number,
 }
 
 /// Checks the code of a receipt that has no envelope. The reader must have access to the certificate.
-ExitCode check_unsigned_receipt(const Context& context, const std::vector<std::string>& parts) {
-  const auto config = load_client_config(context.options);
-  if (!config) return context.report(config.error());
-  const auto report = ask_ledger(context, *config, {.number = parts.front(), .stated_centicarats = {}}, nullptr,
-                                 receipt_token_in(parts));
-  if (!report) return context.report(report.error());
-  const std::optional<facts::PrintedReceipt>& printed = report->receipt;
+CommandResult check_unsigned_receipt(const Context& context, const std::vector<std::string>& parts) {
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  TRY_ASSIGN(const auto report, ask_ledger(context, config, {.number = parts.front(), .stated_centicarats = {}},
+                                           nullptr, receipt_token_in(parts)));
+  const std::optional<facts::PrintedReceipt>& printed = report.receipt;
   // This command reads only the latest corrections, and none from before rules version 5.
-  if (!printed && report->certificate &&
-      (report->certificate->corrections() > 0 ||
-       std::ranges::any_of(report->certificate->history(), facts::is_amendment_line)))
+  if (!printed && report.certificate &&
+      (report.certificate->corrections() > 0 ||
+       std::ranges::any_of(report.certificate->history(), facts::is_amendment_line)))
     return context.report(
         {Reason::PROOF_INVALID, "CODE", "the code is not that of the current receipt",
          "The certificate was corrected, so the print may be out of date. Do not accept it, and ask for a new one."},
@@ -286,11 +284,11 @@ ExitCode check_unsigned_receipt(const Context& context, const std::vector<std::s
     json::object response{{"number", printed->certificate.number()},
                           {"receipt", facts::describe_receipt(*printed)},
                           {"received_carats", carats}};
-    facts::add_to_json(report->assessment.concerns, response);
+    facts::add_to_json(report.assessment.concerns, response);
     context.out << response << '\n';
   } else {
     context.out << facts::describe_receipt(*printed) << '\n';
-    print_concerns(context.out, report->assessment.concerns);
+    print_concerns(context.out, report.assessment.concerns);
     context.out << "Weight received: " << carats << " ct\n" << kNameAdvice;
   }
   return ExitCode::kOk;
@@ -315,23 +313,21 @@ void mark_false_seed(facts::CertificateAssessment& assessment) {
   assessment.text = "The QR code does not open the signed value.";
 }
 
-ExitCode check_printed_code(const Context& context, const std::vector<std::string>& parts) {
-  const auto genesis = load_home_genesis(context.options);
-  if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
+CommandResult check_printed_code(const Context& context, const std::vector<std::string>& parts) {
+  TRY_ASSIGN(const auto genesis, as_usage_error(load_home_genesis(context.options)));
   if (parts.size() == kReceiptCodeParts && parts[1].empty()) return check_unsigned_receipt(context, parts);
-  const auto code = parse_printed_code(parts, *genesis);
+  const auto code = parse_printed_code(parts, genesis);
   if (!code)
     return context.report(
         code.error(), code.error().reason == Reason::BAD_REQUEST ? ExitCode::kUsage : ExitCode::kVerificationFailed);
-  const auto config = load_client_config(context.options);
-  if (!config) return context.report(config.error());
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
   Result<LedgerReport> report =
-      ask_ledger(context, *config, {.number = code->number, .stated_centicarats = {}, .revision = code->revision},
+      ask_ledger(context, config, {.number = code->number, .stated_centicarats = {}, .revision = code->revision},
                  code->envelope, receipt_token_in(parts));
   const bool is_answered = report && report->has_envelope.has_value();
   const bool on_ledger = is_answered && *report->has_envelope;
   const bool is_missing = is_answered && !on_ledger;
-  const std::string office = founding_office(*code, *genesis);
+  const std::string office = founding_office(*code, genesis);
   const std::string issuer = report ? describe_issuer_contact(report->assessment) : "";
   if (is_missing && office.empty())
     return context.report(
@@ -344,7 +340,7 @@ ExitCode check_printed_code(const Context& context, const std::vector<std::strin
         {Reason::UNAVAILABLE, "CODE",
          "the genesis document does not list the key that signed this code, and no node confirmed the code",
          "Check it again when a node responds."});
-  json::object fields = signed_fields(*code, *genesis);
+  json::object fields = signed_fields(*code, genesis);
   const bool lacks_value = fields.contains("usd") && fields.at("usd").is_null();
   const bool has_false_seed = lacks_value && !code->seed.empty();
   if (has_false_seed && report) mark_false_seed(report->assessment);
@@ -385,7 +381,7 @@ ExitCode check_printed_code(const Context& context, const std::vector<std::strin
       context.out << "NOTE: the certificate was corrected later; for the current figures, run `kimberlite show "
                   << code->number << "`\n";
     if (lacks_value)
-      fields["usd"] = has_false_seed ? "DOES NOT OPEN" : describe_missing_seed(context, *code, *genesis, report);
+      fields["usd"] = has_false_seed ? "DOES NOT OPEN" : describe_missing_seed(context, *code, genesis, report);
     if (is_receipt)
       context.out << "\nThe office signed these values when it confirmed the import:\n\n";
     else if (is_proposal || was_corrected)
@@ -405,7 +401,7 @@ ExitCode check_printed_code(const Context& context, const std::vector<std::strin
   return is_missing || is_proposal ? ExitCode::kNotFound : ExitCode::kOk;
 }
 
-ExitCode check_code_or_number(const Context& context, const std::string& text, const std::string& revision) {
+CommandResult check_code_or_number(const Context& context, const std::string& text, const std::string& revision) {
   const std::vector<std::string> parts = absl::StrSplit(text.substr(text.rfind('#') + 1), '.');
   if (!revision.empty() && parts.size() > 1)
     return context.report({Reason::BAD_REQUEST, "--revision", "a QR code states its own revision", "Omit the option."},
@@ -431,9 +427,7 @@ void add_check_command(CLI::App& app, Context& context) {
       "confidential values, the code reveals the certificate's dollars. The command sends that part to no node.\nExit "
       "code 0 does not mean that the certificate is valid. With --json, a script must test that paper.headline is "
       "\"valid\".");
-  command->callback([&context, text, revision] {
-    context.action = [&context, text, revision] { return check_code_or_number(context, *text, *revision); };
-  });
+  context.on_run(*command, [&context, text, revision] { return check_code_or_number(context, *text, *revision); });
 }
 
 }  // namespace kimberlite::cli

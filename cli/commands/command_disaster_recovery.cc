@@ -101,29 +101,24 @@ std::string closing_line(const RecoveryArguments& options, const RecoveryPlan& p
   return "Signed for " + options.party + ". Next: send " + file + " back to the operator who proposed it.";
 }
 
-ExitCode review_and_sign_recovery(const Context& context, const RecoveryArguments& options) {
-  const auto genesis = load_home_genesis(context.options);
-  if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  auto proposal = read_proposal(options.file);
-  if (!proposal) return context.report(proposal.error(), ExitCode::kUsage);
-  auto plan = check_recovery_proposal(*genesis, *proposal);
-  if (!plan) return context.report(plan.error());
-  if (!context.options.json) print_proposal(context.out, *proposal, *plan);
+CommandResult review_and_sign_recovery(const Context& context, const RecoveryArguments& options) {
+  TRY_ASSIGN(const auto genesis, as_usage_error(load_home_genesis(context.options)));
+  TRY_ASSIGN(auto proposal, as_usage_error(read_proposal(options.file)));
+  auto plan = check_recovery_proposal(genesis, proposal);
+  TRY(plan);
+  if (!context.options.json) print_proposal(context.out, proposal, *plan);
   context.out.flush();
-  const auto bounds = check_lower_bounds(context, *genesis, *plan, options.bounds);
-  if (!bounds) return context.report(bounds.error());
-  if (!context.options.json) print_bounds(context.out, *bounds);
+  TRY_ASSIGN(const auto bounds, check_lower_bounds(context, genesis, *plan, options.bounds));
+  if (!context.options.json) print_bounds(context.out, bounds);
   context.out.flush();
   if (!options.party.empty()) {
-    if (const auto first = check_first_signature(context.options.home, *plan, options.superseded); !first)
-      return context.report(first.error());
-    if (const auto done = sign_proposal(context, options, *plan, *proposal); !done)
-      return context.report(done.error(), ExitCode::kUsage);
-    plan = check_recovery_proposal(*genesis, *proposal);
-    if (!plan) return context.report(plan.error());
+    TRY(check_first_signature(context.options.home, *plan, options.superseded));
+    TRY(as_usage_error(sign_proposal(context, options, *plan, proposal)));
+    plan = check_recovery_proposal(genesis, proposal);
+    TRY(plan);
   }
   if (context.options.json)
-    context.out << proposal_to_json(*proposal, *plan, *bounds) << '\n';
+    context.out << proposal_to_json(proposal, *plan, bounds) << '\n';
   else
     context.out << '\n' << closing_line(options, *plan) << '\n';
   return ExitCode::kOk;
@@ -165,9 +160,7 @@ void add_disaster_recovery_command(CLI::App& app, Context& context) {
       "The command refuses the proposal if it would discard a log entry that a proof file, signed checkpoint or mirror "
       "in the home folder shows to be final. From one home folder, you can sign only one proposal per epoch (a "
       "period with the same validators), unless you use --supersede.");
-  command->callback([&context, options] {
-    context.action = [&context, options] { return review_and_sign_recovery(context, *options); };
-  });
+  context.on_run(*command, [&context, options] { return review_and_sign_recovery(context, *options); });
 }
 
 }  // namespace kimberlite::cli

@@ -242,11 +242,9 @@ void add_document_commands(CLI::App& app, Context& context) {
       "documents`.\nThe exit code is 7 if there is no such document, if you may not read it or if it is withdrawn, 3 "
       "if "
       "no node has the file, and 4 if a node sent a wrong file and no other node had the right one.");
-  get->callback([&context, arguments] {
-    context.action = [&context, arguments] {
-      const auto got = get_document(context, *arguments);
-      return got ? ExitCode::kOk : context.report(got.error());
-    };
+  context.on_run(*get, [&context, arguments] {
+    const auto got = get_document(context, *arguments);
+    return got ? ExitCode::kOk : context.report(got.error());
   });
   auto* check = group.add_subcommand("check", "Show which records cite a file, and who signed them");
   const auto file = std::make_shared<std::string>();
@@ -255,8 +253,7 @@ void add_document_commands(CLI::App& app, Context& context) {
       "The command hashes the file on this machine, and sends only the digest to a node. It verifies the documents and "
       "the signers of a review's report with proofs, but takes the list of citing events from the node.\nThe exit code "
       "is 7 if no event or document that you may read names the file.");
-  check->callback(
-      [&context, file] { context.action = [&context, file] { return report_file_check(context, *file); }; });
+  context.on_run(*check, [&context, file] { return report_file_check(context, *file); });
 }
 
 }  // namespace kimberlite::cli

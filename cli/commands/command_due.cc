@@ -83,16 +83,13 @@ void print_overdue(const Context& context, const std::vector<Row>& all, const st
               << (all.size() == 1 ? " thing is" : " things are") << " overdue as of " << day << '\n';
 }
 
-ExitCode show_overdue(const Context& context, const std::string& wanted, const std::string& file) {
-  if (!wanted.empty())
-    if (const auto known = check_party(context, wanted, file); !known) return context.report(known.error());
-  const auto table_info = query_tables(context, {.table = "tables"}, file);
-  if (!table_info) return context.report(table_info.error());
-  const auto all = overdue_duties(context, wanted, file);
-  if (!all) return context.report(all.error());
-  warn_if_stale(context, table_info->stale_reason);
-  std::vector<Row> state = rows_of(*table_info);
-  print_overdue(context, *all, state.empty() ? "" : state.front()["clock"].substr(0, kDateBytes));
+CommandResult show_overdue(const Context& context, const std::string& wanted, const std::string& file) {
+  if (!wanted.empty()) TRY(check_party(context, wanted, file));
+  TRY_ASSIGN(const auto table_info, query_tables(context, {.table = "tables"}, file));
+  TRY_ASSIGN(const auto all, overdue_duties(context, wanted, file));
+  warn_if_stale(context, table_info.stale_reason);
+  std::vector<Row> state = rows_of(table_info);
+  print_overdue(context, all, state.empty() ? "" : state.front()["clock"].substr(0, kDateBytes));
   return ExitCode::kOk;
 }
 
@@ -109,9 +106,7 @@ void add_due_command(CLI::App& app, Context& context) {
       ->add_option("--tables", *file,
                    "Read from a database written by `kimberlite audit --sqlite` instead of querying a node")
       ->check(CLI::ExistingFile);
-  command->callback([&context, wanted, file] {
-    context.action = [&context, wanted, file] { return show_overdue(context, *wanted, *file); };
-  });
+  context.on_run(*command, [&context, wanted, file] { return show_overdue(context, *wanted, *file); });
 }
 
 }  // namespace kimberlite::cli

@@ -208,33 +208,28 @@ void print_json(const Context& context, const CollectedEvidence& all) {
   context.out << list << '\n';
 }
 
-ExitCode show_evidence(const Context& context, const EvidenceArguments& arguments) {
-  const auto config = load_client_config(context.options);
-  if (!config) return context.report(config.error());
-  const auto genesis = load_home_genesis(context.options);
-  if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  auto first_epoch = verify_epoch_chain(*genesis, std::string_view());
-  if (!first_epoch) return context.report(first_epoch.error());
-  CollectedEvidence all{.pairs = {}, .epochs = *std::move(first_epoch)};
-  for (const auto& address : config->nodes) collect_evidence(context, address, *genesis, all);
+CommandResult show_evidence(const Context& context, const EvidenceArguments& arguments) {
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  TRY_ASSIGN(const auto genesis, as_usage_error(load_home_genesis(context.options)));
+  TRY_ASSIGN(auto first_epoch, verify_epoch_chain(genesis, std::string_view()));
+  CollectedEvidence all{.pairs = {}, .epochs = std::move(first_epoch)};
+  for (const auto& address : config.nodes) collect_evidence(context, address, genesis, all);
   for (auto& [bytes, evidence] : all.pairs) {
-    if (const auto verified = check_evidence(evidence.pair, all.epochs, *genesis); !verified) {
+    if (const auto verified = check_evidence(evidence.pair, all.epochs, genesis); !verified) {
       evidence.fault = verified.error().message.text();
       ++all.unproven;
     }
   }
-  if (!arguments.reporter.empty() && all.unproven < all.pairs.size()) {
-    const auto reported = report_proven(context, *config, *genesis, arguments, all);
-    if (!reported) return context.report(reported.error());
-  }
-  if (context.options.json && all.unreachable < config->nodes.size())
+  if (!arguments.reporter.empty() && all.unproven < all.pairs.size())
+    TRY(report_proven(context, config, genesis, arguments, all));
+  if (context.options.json && all.unreachable < config.nodes.size())
     print_json(context, all);
   else if (!context.options.json)
-    print_table(context, all, config->nodes.size());
+    print_table(context, all, config.nodes.size());
   if (!context.options.json) print_conflicts(context.out, all.conflicts);
   const auto is_unproven = [](const ReportedConflict& conflict) { return !conflict.fault.empty(); };
   if (all.unproven > 0 || std::ranges::any_of(all.conflicts, is_unproven)) return ExitCode::kVerificationFailed;
-  if (all.unreachable == config->nodes.size()) {
+  if (all.unreachable == config.nodes.size()) {
     context.err << "No node could be asked, so nothing was checked.\n";
     return ExitCode::kUnreachable;
   }
@@ -261,8 +256,7 @@ void add_evidence_command(CLI::App& app, Context& context) {
                    "Office that signs the report (default: the participant's first office)")
       ->type_name("NAME")
       ->needs(report);
-  command->callback(
-      [&context, arguments] { context.action = [&context, arguments] { return show_evidence(context, *arguments); }; });
+  context.on_run(*command, [&context, arguments] { return show_evidence(context, *arguments); });
 }
 
 }  // namespace kimberlite::cli

@@ -247,10 +247,10 @@ void warn_about_recovery_key(const Context& context, const std::string& code) {
               << "`, and move the file to offline storage.\n";
 }
 
-ExitCode make_offer(const Context& context, OfferArguments arguments) {
+CommandResult make_offer(const Context& context, OfferArguments arguments) {
   if (arguments.offices.empty()) arguments.offices.push_back(arguments.code + "-AUTHORITY");
   const std::string file = arguments.out.empty() ? arguments.code + ".offer" : arguments.out;
-  if (const auto written = write_offer(context, arguments, file); !written) return context.report(written.error());
+  TRY(write_offer(context, arguments, file));
   warn_about_recovery_key(context, arguments.code);
   if (context.options.json) {
     context.out << json::object{{"file", file}} << '\n';
@@ -320,20 +320,17 @@ json::object with_founding_review(json::object result, const v1::Genesis& genesi
   return result;
 }
 
-ExitCode gather_offers(const Context& context, const GatherArguments& arguments) {
-  const auto wanted = load_founding_template(arguments.template_file);
-  if (!wanted) return context.report(wanted.error(), ExitCode::kUsage);
-  const auto document = genesis_from_offer_files(arguments, *wanted);
-  if (!document) return context.report(document.error(), ExitCode::kUsage);
-  if (const auto written = write_new_file(arguments.out, document->bytes); !written)
-    return context.report(written.error());
-  const std::vector<std::string> warnings = warnings_for_founders(*document, &*wanted);
+CommandResult gather_offers(const Context& context, const GatherArguments& arguments) {
+  TRY_ASSIGN(const auto wanted, as_usage_error(load_founding_template(arguments.template_file)));
+  TRY_ASSIGN(const auto document, as_usage_error(genesis_from_offer_files(arguments, wanted)));
+  TRY(write_new_file(arguments.out, document.bytes));
+  const std::vector<std::string> warnings = warnings_for_founders(document, &wanted);
   if (context.options.json) {
-    context.out << with_founding_review({{"file", arguments.out}, {"chain_id", document->chain_id.hex()}},
-                                        *document->genesis, &*wanted, warnings)
+    context.out << with_founding_review({{"file", arguments.out}, {"chain_id", document.chain_id.hex()}},
+                                        *document.genesis, &wanted, warnings)
                 << '\n';
   } else {
-    print_genesis(*document, context.out);
+    print_genesis(document, context.out);
     context.out << "Next: send " << arguments.out
                 << " to all participants. Each participant must check it against its own offer and\nthe agreed "
                    "template with `kimberlite network check`.\n";
@@ -438,37 +435,34 @@ std::string changed_genesis_warning(const GenesisDocument& document) {
          ". Keep the file only if the other participants have the first fingerprint. Otherwise ask for an exact copy.";
 }
 
-ExitCode check_document(const Context& context, const GenesisCheckArguments& arguments) {
-  const auto document = load_genesis(arguments.file);
-  if (!document) return context.report(document.error(), ExitCode::kUsage);
-  const auto comparison = compare_genesis(arguments, *document->genesis);
-  if (!comparison) return context.report(comparison.error(), ExitCode::kUsage);
-  const NetworkTemplate* source =
-      comparison->agreed && comparison->from_template.empty() ? &*comparison->agreed : nullptr;
+CommandResult check_document(const Context& context, const GenesisCheckArguments& arguments) {
+  TRY_ASSIGN(const auto document, as_usage_error(load_genesis(arguments.file)));
+  TRY_ASSIGN(const auto comparison, as_usage_error(compare_genesis(arguments, *document.genesis)));
+  const NetworkTemplate* source = comparison.agreed && comparison.from_template.empty() ? &*comparison.agreed : nullptr;
   // A running network may have changed its rules version and measures since its genesis.
-  auto warnings = arguments.joining ? std::vector<std::string>() : warnings_for_founders(*document, source);
-  if (const std::string warning = changed_genesis_warning(*document); !warning.empty()) warnings.push_back(warning);
+  auto warnings = arguments.joining ? std::vector<std::string>() : warnings_for_founders(document, source);
+  if (const std::string warning = changed_genesis_warning(document); !warning.empty()) warnings.push_back(warning);
   if (context.options.json) {
     json::array non_default;
-    for (const FieldDifference& one : differences_from_defaults(*document->genesis))
+    for (const FieldDifference& one : differences_from_defaults(*document.genesis))
       non_default.push_back(json::object{{"field", one.path}, {"value", one.actual}, {"default", one.expected}});
-    json::object result{{"chain_id", document->chain_id.hex()},
-                        {"differs", json::array(comparison->fields.begin(), comparison->fields.end())},
+    json::object result{{"chain_id", document.chain_id.hex()},
+                        {"differs", json::array(comparison.fields.begin(), comparison.fields.end())},
                         {"non_default", std::move(non_default)},
-                        {"document", all_fields(*document->genesis)}};
-    context.out << with_founding_review(std::move(result), *document->genesis, source, warnings) << '\n';
+                        {"document", all_fields(*document.genesis)}};
+    context.out << with_founding_review(std::move(result), *document.genesis, source, warnings) << '\n';
   } else {
-    print_genesis(*document, context.out);
-    print_comparison(arguments, *comparison, context.out);
-    if (arguments.joining && has_confidential_values(*document->genesis))
+    print_genesis(document, context.out);
+    print_comparison(arguments, comparison, context.out);
+    if (arguments.joining && has_confidential_values(*document.genesis))
       context.out
           << "This network has confidential values. After your admission, register your viewing key with\n`kimberlite "
              "key rotate-viewing --as CODE`. Until then, you cannot issue certificates or read their values.\n";
   }
   print_founding_warnings(context, warnings);
-  if (comparison->problems.empty()) return ExitCode::kOk;
-  Explanation problems("the check failed", absl::StrJoin(comparison->problems, ". ") + ".");
-  if (!comparison->contradicts)
+  if (comparison.problems.empty()) return ExitCode::kOk;
+  Explanation problems("the check failed", absl::StrJoin(comparison.problems, ". ") + ".");
+  if (!comparison.contradicts)
     return context.report(Error{Reason::NOT_FOUND, arguments.file, problems}, ExitCode::kVerificationFailed);
   problems.add_remedy("Do not start a node with this document.");
   return context.report(Error{Reason::PROOF_INVALID, arguments.file, problems});
@@ -492,9 +486,7 @@ void add_genesis_check(CLI::App& network, Context& context) {
       ->type_name("FILE");
   check->add_flag("--joining", arguments->joining,
                   "Do not require your offer to be in the document, because you are joining a running network");
-  check->callback([&context, arguments] {
-    context.action = [&context, arguments] { return check_document(context, *arguments); };
-  });
+  context.on_run(*check, [&context, arguments] { return check_document(context, *arguments); });
 }
 
 void add_offer(CLI::App& app, Context& context) {
@@ -546,8 +538,7 @@ void add_offer(CLI::App& app, Context& context) {
       "The command generates any missing keys in your participant's part of the home folder, such as keys/BW, and a "
       "viewing key in viewing-keys/. It needs "
       "no network connection.");
-  command->callback(
-      [&context, arguments] { context.action = [&context, arguments] { return make_offer(context, *arguments); }; });
+  context.on_run(*command, [&context, arguments] { return make_offer(context, *arguments); });
 }
 
 }  // namespace
@@ -563,8 +554,7 @@ void add_founding_commands(CLI::App& app, Context& context) {
       ->required()
       ->type_name("FILE");
   gather->add_option("--out", arguments->out, "Genesis document to write")->required()->type_name("FILE");
-  gather->callback(
-      [&context, arguments] { context.action = [&context, arguments] { return gather_offers(context, *arguments); }; });
+  context.on_run(*gather, [&context, arguments] { return gather_offers(context, *arguments); });
   add_genesis_check(*network, context);
 }
 

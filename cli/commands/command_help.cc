@@ -274,11 +274,9 @@ void add_help_commands(CLI::App& app, Context& context) {
   completion->add_option("SHELL", *shell, "Your shell: bash, zsh or fish")
       ->required()
       ->check(CLI::IsMember({"bash", "zsh", "fish"}));
-  completion->callback([&app, &context, shell] {
-    context.action = [&app, &context, shell] {
-      context.out << completion_script(app, *shell);
-      return ExitCode::kOk;
-    };
+  context.on_run(*completion, [&app, &context, shell] {
+    context.out << completion_script(app, *shell);
+    return ExitCode::kOk;
   });
   auto* help_command = app.add_subcommand("help", "Show help for a command, an event or a topic");
   const auto words = std::make_shared<std::vector<std::string>>();

@@ -43,17 +43,15 @@ Result<void> check_not_node_key(const std::string& file) {
               "To encrypt the key with systemd instead, see manual/operations/keys.md.");
 }
 
-ExitCode make_key(const Context& context, const std::string& file, bool with_passphrase) {
+CommandResult make_key(const Context& context, const std::string& file, bool with_passphrase) {
   std::optional<SecretText> passphrase;
   if (with_passphrase || !context.options.passphrase_file.empty()) {
-    if (const auto fits = check_not_node_key(file); !fits) return context.report(fits.error());
-    auto chosen = new_passphrase(file);
-    if (!chosen) return context.report(chosen.error());
-    passphrase.emplace(*std::move(chosen));
+    TRY(check_not_node_key(file));
+    TRY_ASSIGN(auto chosen, new_passphrase(file));
+    passphrase.emplace(std::move(chosen));
   }
   const SecretKey key = SecretKey::generate();
-  if (auto saved = save_new_key(file, key, passphrase ? &*passphrase : nullptr); !saved)
-    return context.report(saved.error());
+  TRY(save_new_key(file, key, passphrase ? &*passphrase : nullptr));
   if (context.options.json) {
     context.out << json::object{{"file", file},
                                 {"public_key", key.public_key().hex()},
@@ -69,9 +67,9 @@ ExitCode make_key(const Context& context, const std::string& file, bool with_pas
   return ExitCode::kOk;
 }
 
-ExitCode make_viewing_key(const Context& context, const std::string& file) {
+CommandResult make_viewing_key(const Context& context, const std::string& file) {
   const ViewingKey key = ViewingKey::generate();
-  if (const auto saved = save_viewing_key(file, key); !saved) return context.report(saved.error());
+  TRY(save_viewing_key(file, key));
   if (context.options.json)
     context.out << json::object{{"file", file}, {"public_key", to_hex(key.public_key())}, {"viewing", true}} << '\n';
   else
@@ -81,17 +79,16 @@ ExitCode make_viewing_key(const Context& context, const std::string& file) {
   return ExitCode::kOk;
 }
 
-ExitCode make_token_key_file(const Context& context, const std::string& file, const std::string& uri) {
+CommandResult make_token_key_file(const Context& context, const std::string& file, const std::string& uri) {
   if (std::filesystem::path(file).filename() == "node.key")
     return context.report(
         Error{Reason::BAD_REQUEST, file,
               "a node key cannot be stored on a hardware token, because the node signs its votes unattended",
               "Create the key with `kimberlite keys new`."});
-  const auto tested = test_token_key(uri, file, context.err);
-  if (!tested) return context.report(tested.error());
-  const PublicKey& key = tested->public_key;
-  if (const auto saved = save_token_key(file, tested->uri, key); !saved) return context.report(saved.error());
-  if (!tested->has_signed)
+  TRY_ASSIGN(const auto tested, test_token_key(uri, file, context.err));
+  const PublicKey& key = tested.public_key;
+  TRY(save_token_key(file, tested.uri, key));
+  if (!tested.has_signed)
     context.err << "warning: no PIN was available, so the key has not made a trial signature. Before you register it, "
                    "run `kimberlite keys show --unlock "
                 << file << "`.\n";
@@ -99,38 +96,35 @@ ExitCode make_token_key_file(const Context& context, const std::string& file, co
     context.out << json::object{{"file", file},
                                 {"public_key", key.hex()},
                                 {"digest", sha256(key.view()).hex()},
-                                {"trial_signature", tested->has_signed}}
+                                {"trial_signature", tested.has_signed}}
                 << '\n';
   else
     context.out << "Created " << file << ", which refers to the key on the hardware token.\n"
-                << (tested->has_signed ? "The key made a valid trial signature.\n" : "") << "public key " << key.hex()
+                << (tested.has_signed ? "The key made a valid trial signature.\n" : "") << "public key " << key.hex()
                 << "\nkey digest " << sha256(key.view()).hex() << '\n';
   return ExitCode::kOk;
 }
 
 /// Sets a new passphrase on a key file if `protect` is true, and removes the passphrase otherwise.
-ExitCode change_passphrase(const Context& context, const std::string& file, bool protect) {
-  if (const auto fits = protect ? check_not_node_key(file) : Result<void>(); !fits) return context.report(fits.error());
+CommandResult change_passphrase(const Context& context, const std::string& file, bool protect) {
+  TRY(protect ? check_not_node_key(file) : Result<void>());
   if (is_viewing_key_file(file))
     return context.report(Error{Reason::BAD_REQUEST, file,
                                 "a viewing key cannot have a passphrase, because the node reads it unattended",
                                 "Keep its copies on encrypted storage instead."});
-  const auto key = load_key(file, context.err);
-  if (!key) return context.report(key.error());
-  if (!key->holds_secret())
+  TRY_ASSIGN(const auto key, load_key(file, context.err));
+  if (!key.holds_secret())
     return context.report(Error{Reason::BAD_REQUEST, file,
                                 "this key is on a hardware token, which uses a PIN instead of a passphrase",
                                 "Change the PIN with the token's own software."});
   std::optional<SecretText> passphrase;
   if (protect) {
-    auto chosen = new_passphrase(file);
-    if (!chosen) return context.report(chosen.error());
-    passphrase.emplace(*std::move(chosen));
+    TRY_ASSIGN(auto chosen, new_passphrase(file));
+    passphrase.emplace(std::move(chosen));
   }
-  if (const auto written = rewrite_key(file, *key, passphrase ? &*passphrase : nullptr); !written)
-    return context.report(written.error());
+  TRY(rewrite_key(file, key, passphrase ? &*passphrase : nullptr));
   if (context.options.json) {
-    context.out << json::object{{"file", file}, {"public_key", key->public_key().hex()}, {"passphrase", protect}}
+    context.out << json::object{{"file", file}, {"public_key", key.public_key().hex()}, {"passphrase", protect}}
                 << '\n';
   } else if (protect) {
     context.out << "Set a new passphrase on " << file << ".\n"
@@ -163,7 +157,7 @@ Result<PublicKey> public_key_by_signing(const Context& context, const std::strin
   return key.public_key();
 }
 
-ExitCode show_keys(const Context& context, std::vector<std::string> files, bool unlock) {
+CommandResult show_keys(const Context& context, std::vector<std::string> files, bool unlock) {
   if (files.empty()) {
     files = home_key_files(context.options.home);
     for (std::string& file : key_files_under(home_viewing_keys(context.options.home))) files.push_back(std::move(file));
@@ -176,16 +170,15 @@ ExitCode show_keys(const Context& context, std::vector<std::string> files, bool 
   json::array list;
   for (const auto& file : files) {
     if (is_viewing_key_file(file)) {
-      const auto viewing = load_viewing_key(file);
-      if (!viewing) return context.report(viewing.error());
-      table.add({file, to_hex(viewing->public_key()), "none (viewing key)"});
-      list.push_back(json::object{{"file", file}, {"public_key", to_hex(viewing->public_key())}, {"viewing", true}});
+      TRY_ASSIGN(const auto viewing, load_viewing_key(file));
+      table.add({file, to_hex(viewing.public_key()), "none (viewing key)"});
+      list.push_back(json::object{{"file", file}, {"public_key", to_hex(viewing.public_key())}, {"viewing", true}});
       continue;
     }
-    const auto key = unlock ? public_key_by_signing(context, file) : public_key_for_display(file, context.err);
-    if (!key) return context.report(key.error());
-    table.add({file, key->hex(), sha256(key->view()).hex()});
-    list.push_back(json::object{{"file", file}, {"public_key", key->hex()}, {"digest", sha256(key->view()).hex()}});
+    TRY_ASSIGN(const auto key,
+               unlock ? public_key_by_signing(context, file) : public_key_for_display(file, context.err));
+    table.add({file, key.hex(), sha256(key.view()).hex()});
+    list.push_back(json::object{{"file", file}, {"public_key", key.hex()}, {"digest", sha256(key.view()).hex()}});
   }
   if (context.options.json)
     context.out << list << '\n';
@@ -222,13 +215,11 @@ Result<std::string> claim_to_prove(const Context& context, const KeyProofArgumen
       "Choose that folder with --home. If the key is for an offer or an admission, add --admission.");
 }
 
-ExitCode prove_key(const Context& context, const KeyProofArguments& arguments) {
-  const auto claim = claim_to_prove(context, arguments);
-  if (!claim) return context.report(claim.error(), ExitCode::kUsage);
-  const auto key = load_key(arguments.file, context.err);
-  if (!key) return context.report(key.error());
-  const std::string public_key = key->public_key().hex();
-  const std::string proof = to_hex(key->sign_tagged(kKeyClaimTag, *claim).view());
+CommandResult prove_key(const Context& context, const KeyProofArguments& arguments) {
+  TRY_ASSIGN(const auto claim, as_usage_error(claim_to_prove(context, arguments)));
+  TRY_ASSIGN(const auto key, load_key(arguments.file, context.err));
+  const std::string public_key = key.public_key().hex();
+  const std::string proof = to_hex(key.sign_tagged(kKeyClaimTag, claim).view());
   if (context.options.json) {
     context.out << json::object{{"file", arguments.file}, {"public_key", public_key}, {"proof", proof}} << '\n';
     return ExitCode::kOk;
@@ -259,8 +250,7 @@ void add_key_proof_command(CLI::App& keys, Context& context) {
   command->footer(
       "The command needs no network connection. If --for is a code, it needs genesis.json in the "
       "home folder, unless you add --admission.");
-  command->callback(
-      [&context, arguments] { context.action = [&context, arguments] { return prove_key(context, *arguments); }; });
+  context.on_run(*command, [&context, arguments] { return prove_key(context, *arguments); });
 }
 
 Result<std::string> permissions_of_key(NodeClient& node, v1::KeyRecord key) {
@@ -274,25 +264,23 @@ Result<std::string> permissions_of_key(NodeClient& node, v1::KeyRecord key) {
 }
 
 /// Prints the owner and permissions that the ledger records for each key in the home folder.
-ExitCode who_am_i(const Context& context) {
-  auto config = load_client_config(context.options);
-  if (!config) return context.report(config.error());
-  for (NodeAddress& node : config->nodes)
+CommandResult who_am_i(const Context& context) {
+  TRY_ASSIGN(auto config, load_client_config(context.options));
+  for (NodeAddress& node : config.nodes)
     node.access_key.reset();  // Looking up a known public key needs no access token.
   Table table({"party", "holder", "kind", "permissions", "file"});
   json::array list;
   for (const std::string& file : home_key_files(context.options.home)) {
-    const auto key = public_key_for_display(file, context.err);
-    if (!key) return context.report(key.error());
-    const std::string name = "key/" + key->hex();
-    const auto value = call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.state(name); });
-    if (!value) return context.report(value.error());
+    TRY_ASSIGN(const auto key, public_key_for_display(file, context.err));
+    const std::string name = "key/" + key.hex();
+    const auto value = call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(name); });
+    TRY(value);
     v1::KeyRecord record;
     // Skip keys that the ledger does not list, such as recovery keys and keys of other networks.
     if (!value->found() || !record.ParseFromString(value->value())) continue;
-    const auto may = call_any_node(*config, context.timeout_ms(),
-                                   [&](NodeClient& node) { return permissions_of_key(node, record); });
-    if (!may) return context.report(may.error());
+    const auto may =
+        call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return permissions_of_key(node, record); });
+    TRY(may);
     const json::object shown = message_to_json(record);
     table.add({record.party(), record.holder(), text_at(shown, "kind"), *may, file});
     list.push_back(shown);
@@ -322,10 +310,8 @@ void add_key_commands(CLI::App& app, Context& context) {
   make->add_flag("--viewing", *viewing,
                  "Generate a viewing key, which decrypts confidential values, instead of a signing key")
       ->excludes(passphrase);
-  make->callback([&context, file, with_passphrase, viewing] {
-    context.action = [&context, file, with_passphrase, viewing] {
-      return *viewing ? make_viewing_key(context, *file) : make_key(context, *file, *with_passphrase);
-    };
+  context.on_run(*make, [&context, file, with_passphrase, viewing] {
+    return *viewing ? make_viewing_key(context, *file) : make_key(context, *file, *with_passphrase);
   });
   auto* token = keys->add_subcommand(
       "token",
@@ -334,30 +320,23 @@ void add_key_commands(CLI::App& app, Context& context) {
   token->add_option("FILE", *file, "Key file to create, such as keys/BW/root.key")->required();
   token->add_option("URI", *uri, "PKCS#11 URI of an Ed25519 key, such as \"pkcs11:token=Ministry;object=root\"")
       ->required();
-  token->callback([&context, file, uri] {
-    context.action = [&context, file, uri] { return make_token_key_file(context, *file, *uri); };
-  });
+  context.on_run(*token, [&context, file, uri] { return make_token_key_file(context, *file, *uri); });
   for (const bool protect : {true, false}) {
     auto* command =
         keys->add_subcommand(protect ? "protect" : "unprotect", protect ? "Set or change the passphrase of a key file"
                                                                         : "Remove the passphrase from a key file");
     const auto which = std::make_shared<std::string>();
     command->add_option("FILE", *which, "Key file to modify in place")->required();
-    command->callback([&context, which, protect] {
-      context.action = [&context, which, protect] { return change_passphrase(context, *which, protect); };
-    });
+    context.on_run(*command, [&context, which, protect] { return change_passphrase(context, *which, protect); });
   }
-  app.add_subcommand("whoami", "Show the owner and permissions of each key in the home folder")->callback([&context] {
-    context.action = [&context] { return who_am_i(context); };
-  });
+  auto* whoami = app.add_subcommand("whoami", "Show the owner and permissions of each key in the home folder");
+  context.on_run(*whoami, [&context] { return who_am_i(context); });
   auto* show = keys->add_subcommand("show", "Show the public keys of key files, never the secret keys");
   const auto files = std::make_shared<std::vector<std::string>>();
   show->add_option("FILE", *files, "Key files to show (default: all key files in the home folder)");
   const auto unlock = std::make_shared<bool>(false);
   show->add_flag("--unlock", *unlock, "Ask for each key's passphrase or PIN, and check that the key can sign");
-  show->callback([&context, files, unlock] {
-    context.action = [&context, files, unlock] { return show_keys(context, *files, *unlock); };
-  });
+  context.on_run(*show, [&context, files, unlock] { return show_keys(context, *files, *unlock); });
   add_key_proof_command(*keys, context);
 }
 

@@ -22,23 +22,20 @@ struct LocalConsoleArguments {
   bool root_keys = false;
 };
 
-ExitCode run_local_console(const Context& context, const LocalConsoleArguments& command) {
-  const auto config = load_client_config(context.options, false);
-  if (!config) return context.report(config.error());
+CommandResult run_local_console(const Context& context, const LocalConsoleArguments& command) {
+  TRY_ASSIGN(const auto config, load_client_config(context.options, false));
   const std::filesystem::path home = context.options.home;
-  const auto keys = ConsoleKeys::open(home / "keys", command.root_keys, config->chain_id, context.err);
-  if (!keys) return context.report(keys.error());
+  TRY_ASSIGN(const auto keys, ConsoleKeys::open(home / "keys", command.root_keys, config.chain_id, context.err));
   ConsoleOptions options{.port = command.port,
-                         .nodes = {config->default_first(), context.timeout_ms()},
+                         .nodes = {config.default_first(), context.timeout_ms()},
                          .global = context.options,
                          .opens_browser = command.open};
-  if (const auto genesis = config->nodes.front().genesis; genesis && has_confidential_values(*genesis)) {
+  if (const auto genesis = config.nodes.front().genesis; genesis && has_confidential_values(*genesis)) {
     // Report an unusable file now, and not at the first price.
-    if (const auto keyring = load_keyring(context.options, genesis->chain_id); !keyring)
-      return context.report(keyring.error());
+    TRY(load_keyring(context.options, genesis->chain_id));
     options.confidential_network = *genesis;
   }
-  const auto served = serve_local_console(options, *keys, context.out);
+  const auto served = serve_local_console(options, keys, context.out);
   return served ? ExitCode::kOk : context.report(served.error());
 }
 
@@ -61,8 +58,7 @@ void add_local_console_command(CLI::App& app, Context& context) {
       "values, the console encrypts prices on this machine, and "
       "sends no price to another government's node. A participant without a node reads values with the viewing keys in "
       "the home folder or in --viewing-keys.");
-  command->callback(
-      [&context, options] { context.action = [&context, options] { return run_local_console(context, *options); }; });
+  context.on_run(*command, [&context, options] { return run_local_console(context, *options); });
 }
 
 }  // namespace kimberlite::cli

@@ -53,37 +53,34 @@ std::string powers_of(ledger::MembershipStatus membership_status, bool is_connec
   return is_chair ? powers + ", presides" : powers;
 }
 
-ExitCode show_membership(const Context& context, const std::string& day) {
-  const auto config = load_client_config(context.options);
-  if (!config) return context.report(config.error());
-  const auto time = requested_time(context, *config, day);
-  if (!time) return context.report(time.error());
+CommandResult show_membership(const Context& context, const std::string& day) {
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  TRY_ASSIGN(const auto time, requested_time(context, config, day));
   std::map<std::string, std::vector<v1::MeasureRecord>> measures;
-  auto read = for_each_parsed_record<v1::MeasureRecord>(context, *config, "measure/", [&](v1::MeasureRecord measure) {
+  auto read = for_each_parsed_record<v1::MeasureRecord>(context, config, "measure/", [&](v1::MeasureRecord measure) {
     measures[measure.target()].push_back(std::move(measure));
   });
-  if (!read) return context.report(read.error());
-  const auto chair = fetch_acting_chair(*config, context.timeout_ms(), *time);
-  if (!chair) return context.report(chair.error());
+  TRY(read);
+  TRY_ASSIGN(const auto chair, fetch_acting_chair(config, context.timeout_ms(), time));
 
   Table table({"code", "name", "status", "powers"});
   std::uint64_t member_count = 0;
   std::uint64_t unconnected_count = 0;
   read = for_each_parsed_record<v1::ParticipantRecord>(
-      context, *config, "participant/", [&](const v1::ParticipantRecord& one) {
+      context, config, "participant/", [&](const v1::ParticipantRecord& one) {
         const ledger::MembershipStatus membership_status =
-            ledger::membership_status_at(one, measures[one.code()], *time);
+            ledger::membership_status_at(one, measures[one.code()], time);
         if (membership_status == ledger::MembershipStatus::kNotAdmitted) return;
         const bool is_member = membership_status < ledger::MembershipStatus::kWithdrawn;
-        const bool is_connected = !one.unconnected() && one.connected_ms() <= time->value;
+        const bool is_connected = !one.unconnected() && one.connected_ms() <= time.value;
         member_count += is_member ? 1 : 0;
         unconnected_count += is_member && !is_connected ? 1 : 0;
-        const std::string powers = powers_of(membership_status, is_connected, *chair == one.code());
+        const std::string powers = powers_of(membership_status, is_connected, chair == one.code());
         const std::string name(ledger::membership_status_name(membership_status));
         // A participant whose withdrawal is pending is still a member. The record does not state since when the
         // withdrawal has been pending, so the list for another day omits it.
         const bool withdraws =
-            day.empty() && one.left_by() == v1::ROLL_EXIT_WITHDRAWAL && one.withdrawn_ms() > time->value;
+            day.empty() && one.left_by() == v1::ROLL_EXIT_WITHDRAWAL && one.withdrawn_ms() > time.value;
         const std::string end = withdraws ? format_time(TimeMs{one.withdrawn_ms()}) : "";
         if (context.options.json) {
           json::object row{{"code", one.code()}, {"name", one.name()}, {"standing", name}, {"powers", powers}};
@@ -95,10 +92,10 @@ ExitCode show_membership(const Context& context, const std::string& day) {
           table.add({one.code(), one.name(), withdraws ? status + ", withdraws at " + end : status, powers});
         }
       });
-  if (!read) return context.report(read.error());
+  TRY(read);
   if (context.options.json) return ExitCode::kOk;
   table.print(context.out);
-  context.out << '\n' << format_count(member_count) << " participants at " << format_time(*time);
+  context.out << '\n' << format_count(member_count) << " participants at " << format_time(time);
   if (unconnected_count > 0) context.out << ", " << format_count(unconnected_count) << " not connected";
   context.out << '\n';
   return ExitCode::kOk;
@@ -111,7 +108,7 @@ void add_membership_command(CLI::App& app, Context& context) {
                    ->add_subcommand("show", "List the participants with their membership status and rights");
   const auto day = std::make_shared<std::string>();
   show->add_option("--on", *day, "Show the membership at the end of this day (default: now)")->type_name("DATE");
-  show->callback([&context, day] { context.action = [&context, day] { return show_membership(context, *day); }; });
+  context.on_run(*show, [&context, day] { return show_membership(context, *day); });
 }
 
 }  // namespace kimberlite::cli

@@ -109,35 +109,29 @@ void print_network(const Context& context, const NewNetwork& network, const NewO
       << "Next: start the nodes, then run `kimberlite --home " << options.out << " status`.\n";
 }
 
-ExitCode make_network(const Context& context, const NewOptions& options, UnstatedRules unstated) {
-  auto wanted = wanted_network(options);
-  if (!wanted) return context.report(wanted.error(), ExitCode::kUsage);
-  if (unstated == UnstatedRules::kNewest)
-    if (const auto chosen = choose_rules_version(*wanted, options.rules); !chosen)
-      return context.report(chosen.error(), ExitCode::kUsage);
-  if (options.confidential)
-    if (const auto required = require_confidential_values(*wanted); !required)
-      return context.report(required.error(), ExitCode::kUsage);
-  apply_confidential_default(*wanted->genesis);
-  if (!options.name.empty()) wanted->genesis->set_network_name(options.name);
-  const ParticipantList* const stated_list = wanted->list;
-  if (options.unconnected && stated_list == nullptr) wanted->list = &newest_participant_list();
-  const auto port = options.base_port ? *options.base_port : free_base_port(wanted->validators.size());
-  if (!port) return context.report(port.error(), ExitCode::kUsage);
-  const auto network = write_network(*wanted, options.out, *port);
-  if (!network) return context.report(network.error(), ExitCode::kUsage);
-  if (unstated == UnstatedRules::kReleasedDefault && !wanted->states_rules)
+CommandResult make_network(const Context& context, const NewOptions& options, UnstatedRules unstated) {
+  TRY_ASSIGN(auto wanted, as_usage_error(wanted_network(options)));
+  if (unstated == UnstatedRules::kNewest) TRY(as_usage_error(choose_rules_version(wanted, options.rules)));
+  if (options.confidential) TRY(as_usage_error(require_confidential_values(wanted)));
+  apply_confidential_default(*wanted.genesis);
+  if (!options.name.empty()) wanted.genesis->set_network_name(options.name);
+  const ParticipantList* const stated_list = wanted.list;
+  if (options.unconnected && stated_list == nullptr) wanted.list = &newest_participant_list();
+  TRY_ASSIGN(const auto port,
+             as_usage_error(options.base_port ? *options.base_port : free_base_port(wanted.validators.size())));
+  TRY_ASSIGN(const auto network, as_usage_error(write_network(wanted, options.out, port)));
+  if (unstated == UnstatedRules::kReleasedDefault && !wanted.states_rules)
     context.err << "warning: " << default_rules_warning("`network new`", "use `kimberlite network create`") << '\n';
-  for (const std::string& warning : unconnected_warnings(*network->genesis.genesis))
+  for (const std::string& warning : unconnected_warnings(*network.genesis.genesis))
     context.err << "warning: " << warning << '\n';
   // A template that names a list describes the real scheme.
   if (stated_list != nullptr)
-    for (const std::string& warning : real_trade_warnings(*network->genesis.genesis, stated_list))
+    for (const std::string& warning : real_trade_warnings(*network.genesis.genesis, stated_list))
       context.err << "warning: " << warning << '\n';
-  for (const std::string& warning : viewing_key_warnings(*network->genesis.genesis))
+  for (const std::string& warning : viewing_key_warnings(*network.genesis.genesis))
     context.err << "warning: " << warning << '\n';
-  warn_about_outgoing_ports(*port, context.err);
-  print_network(context, *network, options);
+  warn_about_outgoing_ports(port, context.err);
+  print_network(context, network, options);
   return ExitCode::kOk;
 }
 
@@ -177,9 +171,7 @@ CLI::App* add_create_command(CLI::App& network, Context& context, const std::str
         "template with a members-only log does this by default, unless it sets the parameter confidential_values to "
         "false");
   }
-  make->callback([&context, options, unstated] {
-    context.action = [&context, options, unstated] { return make_network(context, *options, unstated); };
-  });
+  context.on_run(*make, [&context, options, unstated] { return make_network(context, *options, unstated); });
   return make;
 }
 

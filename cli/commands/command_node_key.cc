@@ -266,13 +266,10 @@ void add_key_review_command(CLI::App& app, Context& context) {
       "document or an admission. Without the root key, the command prints what to sign offline. If it is interrupted, "
       "run it again. A "
       "script must check \"complete\" in the output of --json.");
-  command->callback([&context, arguments] {
-    context.action = [&context, arguments] {
-      const auto review = review_keys(context, *arguments);
-      if (!review) return context.report(review.error());
-      if (context.options.json) context.out << *review << '\n';
-      return ExitCode::kOk;
-    };
+  context.on_run(*command, [&context, arguments]() -> CommandResult {
+    TRY_ASSIGN(const auto review, review_keys(context, *arguments));
+    if (context.options.json) context.out << review << '\n';
+    return ExitCode::kOk;
   });
 }
 
@@ -293,13 +290,10 @@ void add_viewing_key_command(CLI::App& app, Context& context) {
   command->footer(
       "Run this command once a year, and after your admission to a network with confidential values. It keeps the "
       "earlier keys. If it is interrupted, run it again.");
-  command->callback([&context, arguments] {
-    context.action = [&context, arguments] {
-      const auto key = rotate_viewing_key(context, *arguments);
-      if (!key) return context.report(key.error());
-      print_rotated_key(context, arguments->party, *key);
-      return ExitCode::kOk;
-    };
+  context.on_run(*command, [&context, arguments]() -> CommandResult {
+    TRY_ASSIGN(const auto key, rotate_viewing_key(context, *arguments));
+    print_rotated_key(context, arguments->party, key);
+    return ExitCode::kOk;
   });
 }
 
@@ -317,15 +311,12 @@ void add_node_key_command(CLI::App& app, Context& context) {
   command->footer(
       "FILE must contain the participant's current node key. A backup of the old key is saved in the same folder. "
       "Restart the node afterwards. If the command is interrupted, run it again.");
-  command->callback([&context, arguments] {
-    context.action = [&context, arguments] {
-      const auto backup = replace_node_key(context, *arguments);
-      if (!backup) return context.report(backup.error());
-      context.out << "The new key is in " << arguments->file << ". A backup of the old key is in " << *backup
-                  << ".\nNext: restart the node with `systemctl restart kimberlited`. When the node votes with the new "
-                     "key, delete the\nbackup with `shred -u`.\n";
-      return ExitCode::kOk;
-    };
+  context.on_run(*command, [&context, arguments]() -> CommandResult {
+    TRY_ASSIGN(const auto backup, replace_node_key(context, *arguments));
+    context.out << "The new key is in " << arguments->file << ". A backup of the old key is in " << backup
+                << ".\nNext: restart the node with `systemctl restart kimberlited`. When the node votes with the new "
+                   "key, delete the\nbackup with `shred -u`.\n";
+    return ExitCode::kOk;
   });
 }
 

@@ -88,8 +88,8 @@ TrustedNetwork trusted_network(const Context& context, const LogLocation& option
   return {options.fingerprint, uses_home ? home_genesis_file(context).string() : options.genesis};
 }
 
-ExitCode write_proof(const Context& context, const std::string& file, const std::string& bytes) {
-  if (auto written = replace_output_file(file, bytes); !written) return context.report(written.error());
+CommandResult write_proof(const Context& context, const std::string& file, const std::string& bytes) {
+  TRY(replace_output_file(file, bytes));
   context.err << "Wrote " << file << " (" << format_count(bytes.size())
               << " bytes). To check it offline, run `kimberlite verify " << file << "`.\n";
   return ExitCode::kOk;
@@ -110,8 +110,9 @@ ExitCode report_unusable_log(const Context& context, const Error& error) {
 
 /// Prints a file, unless it is invalid, is for another network than `trusted`, or is disproved by the log in `options`.
 /// The nodes in `config`, which may have none, are asked only to open confidential values.
-ExitCode report_verified_file(const Context& context, const Result<VerifiedFile>& file, const VerifyOptions& options,
-                              const TrustedNetwork& trusted, const ClientConfig& config = {}) {
+CommandResult report_verified_file(const Context& context, const Result<VerifiedFile>& file,
+                                   const VerifyOptions& options, const TrustedNetwork& trusted,
+                                   const ClientConfig& config = {}) {
   if (!file) return report_invalid_proof(context, options.file, file.error());
   const auto trusted_by = compare_network(file->genesis, trusted);
   if (!trusted_by) return report_untrusted_network(context, options.file, trusted_by.error());
@@ -127,12 +128,11 @@ ExitCode report_verified_file(const Context& context, const Result<VerifiedFile>
   } else if (file->evidence) {
     print_evidence_summary(context.out, *file->evidence, *trusted_by, comparison);
   } else {
-    auto values = ValueDisplay::create(context.options, config, &file->genesis);
-    if (!values) return context.report(values.error(), ExitCode::kUsage);
+    TRY_ASSIGN(auto values, as_usage_error(ValueDisplay::create(context.options, config, &file->genesis)));
     if (context.options.json)
-      context.out << proof_summary_to_json(*file, comparison, *values) << '\n';
+      context.out << proof_summary_to_json(*file, comparison, values) << '\n';
     else
-      print_proof_summary(context.out, *file, comparison, *values);
+      print_proof_summary(context.out, *file, comparison, values);
   }
   return comparison.error ? report_unusable_log(context, *comparison.error) : ExitCode::kOk;
 }
@@ -172,31 +172,28 @@ void warn_of_attached_notes(const Context& context, const VerifiedFile& file) {
                    "--no-related.\n";
 }
 
-ExitCode prove(const Context& context, const ProveOptions& options) {
-  auto config = load_client_config(context.options);
-  if (!config) return context.report(config.error());
+CommandResult prove(const Context& context, const ProveOptions& options) {
+  TRY_ASSIGN(auto config, load_client_config(context.options));
   // Do not check which network the node serves, because the proof is verified against the genesis document anyway.
-  config->chain_id.reset();
-  const auto genesis = load_home_genesis(context.options);
-  if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  const auto typed = state_key_of(padded_if_recorded(*config, context.timeout_ms(), options.key));
-  const auto key = typed ? key_to_prove(context, *config, *typed) : typed;
-  if (!key) return context.report(key.error(), ExitCode::kUsage);
-  const auto proof = call_any_node(*config, context.timeout_ms(),
-                                   [&](NodeClient& node) { return node.prove(*key, !options.no_related); });
-  if (!proof) return context.report(proof.error());
-  if (proof->key() != *key) {
+  config.chain_id.reset();
+  TRY_ASSIGN(const auto genesis, as_usage_error(load_home_genesis(context.options)));
+  const auto typed = state_key_of(padded_if_recorded(config, context.timeout_ms(), options.key));
+  TRY_ASSIGN(const auto key, as_usage_error(typed ? key_to_prove(context, config, *typed) : typed));
+  const auto proof = call_any_node(config, context.timeout_ms(),
+                                   [&](NodeClient& node) { return node.prove(key, !options.no_related); });
+  TRY(proof);
+  if (proof->key() != key) {
     return context.report(Error{Reason::PROOF_INVALID, "key",
-                                "the node returned a proof for " + proof->key() + " instead of " + *key,
+                                "the node returned a proof for " + proof->key() + " instead of " + key,
                                 "Do not trust this node. Choose another one with --node."});
   }
-  const std::string bytes = proof_without_outside_signatures(serialize_canonical(*proof), *genesis);
-  const std::string file = options.out.empty() ? default_file(*key) : options.out;
-  const auto verified = verify_proof_file(bytes, *genesis);
-  const ExitCode checked = report_verified_file(context, verified, {file}, {}, *config);
+  const std::string bytes = proof_without_outside_signatures(serialize_canonical(*proof), genesis);
+  const std::string file = options.out.empty() ? default_file(key) : options.out;
+  const auto verified = verify_proof_file(bytes, genesis);
+  TRY_ASSIGN(const ExitCode checked, report_verified_file(context, verified, {file}, {}, config));
   if (checked != ExitCode::kOk) return checked;
   warn_of_attached_notes(context, *verified);
-  if (!context.options.json && !proof->value().empty()) print_unchecked_totals(context, *key);
+  if (!context.options.json && !proof->value().empty()) print_unchecked_totals(context, key);
   const auto is_confidential = [](const v1::ProvenRecord& record) {
     return !record.value().empty() &&
            (record.key().starts_with(kProvenCertificate) || record.key().starts_with(kProvenIncident));
@@ -207,26 +204,25 @@ ExitCode prove(const Context& context, const ProveOptions& options) {
   return write_proof(context, file, bytes);
 }
 
-ExitCode prove_custody(const Context& context, const ProveOptions& options) {
+CommandResult prove_custody(const Context& context, const ProveOptions& options) {
   const auto key = state_key_of(spelling_in_tables(context, options.key));
   if (!key || !key->starts_with(kProvenCertificate))
     return context.report(Error{Reason::BAD_REQUEST, "NUMBER", "only a certificate has a chain of custody",
                                 "Give its number, such as BW-0002601."},
                           ExitCode::kUsage);
   const std::string number = key->substr(kProvenCertificate.size());
-  const auto bytes = fetch_evidence(context, number, !options.no_related);
-  if (!bytes) return context.report(bytes.error());
-  const auto evidence = verify_evidence_file(*bytes);
+  TRY_ASSIGN(const auto bytes, fetch_evidence(context, number, !options.no_related));
+  const auto evidence = verify_evidence_file(bytes);
   const std::string id = evidence ? evidence->proven.key.substr(kProvenCertificate.size()) : number;
   if (id != number && printed_number_of(id) != number)
     return context.report(Error{Reason::PROOF_INVALID, "key",
                                 "the node returned the evidence for " + id + " instead of " + number,
                                 "Do not trust this node. Choose another one with --node."});
   const std::string file = options.out.empty() ? id + std::string(custody::kEvidenceExtension) : options.out;
-  const ExitCode checked = report_verified_file(context, evidence, {file}, trusted_network(context, {}));
+  TRY_ASSIGN(const ExitCode checked, report_verified_file(context, evidence, {file}, trusted_network(context, {})));
   if (checked != ExitCode::kOk) return checked;
   warn_of_attached_notes(context, *evidence);
-  return write_proof(context, file, *bytes);
+  return write_proof(context, file, bytes);
 }
 
 /// Never succeeds, because scripts take the exit code 0 and "verified" to mean that a file proves a record.
@@ -258,21 +254,20 @@ Result<GenesisDocument> genesis_for_proof(const Context& context, const LogLocat
   return log.fingerprint.empty() ? load_genesis(home_genesis_file(context)) : open_trusted_genesis(context, log);
 }
 
-ExitCode verify(const Context& context, const VerifyOptions& options) {
-  const auto bytes = read_file(options.file);
-  if (!bytes) return context.report(bytes.error(), ExitCode::kUsage);
-  if (custody::is_evidence_file(*bytes))
-    return report_verified_file(context, verify_evidence_file(*bytes), options, trusted_network(context, options.log));
-  if (is_fork_file(*bytes)) return verify_fork_evidence(context, options, *bytes);
+CommandResult verify(const Context& context, const VerifyOptions& options) {
+  TRY_ASSIGN(const auto bytes, as_usage_error(read_file(options.file)));
+  if (custody::is_evidence_file(bytes))
+    return report_verified_file(context, verify_evidence_file(bytes), options, trusted_network(context, options.log));
+  if (is_fork_file(bytes)) return verify_fork_evidence(context, options, bytes);
   const auto genesis = genesis_for_proof(context, options.log);
   // A wrong kind of file gets the reason and the exit code that any other file gets with these options.
-  const Explanation wrong = describe_wrong_file(*bytes, FileKind::kProof);
+  const Explanation wrong = describe_wrong_file(bytes, FileKind::kProof);
   if (!genesis) {
     const Error error = wrong.empty() ? genesis.error() : Error{genesis.error().reason, options.file, wrong};
     const bool is_from_log = !options.log.fingerprint.empty() && options.log.genesis.empty();
     return is_from_log ? report_unusable_log(context, error) : context.report(error, ExitCode::kUsage);
   }
-  const auto original = restore_binary_file(*bytes, "");
+  const auto original = restore_binary_file(bytes, "");
   const auto file = original ? verify_proof_file(*original, *genesis) : std::unexpected(original.error());
   if (!file && !wrong.empty()) return report_invalid_proof(context, options.file, {file.error().reason, "", wrong});
   return report_verified_file(context, file, options, {options.log.fingerprint, ""});
@@ -299,10 +294,8 @@ void add_proof_commands(CLI::App& app, Context& context) {
   prove_command->add_flag("--no-related", prove_options->no_related,
                           "Omit the records in which a verifier looks for concerns, such as a re-export's sources. "
                           "The file then reveals less, and release 0.4.0 can read it, but it is not fully checked");
-  prove_command->callback([&context, prove_options] {
-    context.action = [&context, prove_options] {
-      return (prove_options->custody ? prove_custody : prove)(context, *prove_options);
-    };
+  context.on_run(*prove_command, [&context, prove_options] {
+    return (prove_options->custody ? prove_custody : prove)(context, *prove_options);
   });
   auto* verify_command = app.add_subcommand("verify", "Verify a proof or an evidence file, offline or against a log");
   const auto verify_options = std::make_shared<VerifyOptions>();
@@ -328,9 +321,7 @@ void add_proof_commands(CLI::App& app, Context& context) {
       "other, and for the evidence of a fork.\nExit code 0 does not mean that the certificate is valid. With --json, a "
       "script must test that paper.headline is \"valid\". That describes the file's block, so use `kimberlite check` "
       "before you release goods.");
-  verify_command->callback([&context, verify_options] {
-    context.action = [&context, verify_options] { return verify(context, *verify_options); };
-  });
+  context.on_run(*verify_command, [&context, verify_options] { return verify(context, *verify_options); });
 }
 
 }  // namespace kimberlite::cli

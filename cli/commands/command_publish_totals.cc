@@ -152,11 +152,9 @@ void add_publish_totals_command(CLI::App& app, Context& context) {
       "A total that could reveal a single price is held back, and is published later together with the following "
       "quarters. After a late correction, run the command again to restate the certificates and carats. "
       "If the command is interrupted, run it again.");
-  command->callback([&context, arguments] {
-    context.action = [&context, arguments] {
-      const Result<void> published = publish_quarter(context, *arguments);
-      return published ? ExitCode::kOk : context.report(published.error());
-    };
+  context.on_run(*command, [&context, arguments] {
+    const Result<void> published = publish_quarter(context, *arguments);
+    return published ? ExitCode::kOk : context.report(published.error());
   });
 }
 

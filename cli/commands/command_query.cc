@@ -219,84 +219,80 @@ void add_all_notes(const std::vector<std::string>& notes, const Assessment& asse
   if (!all_notes.empty()) response["notes"] = std::move(all_notes);
 }
 
-ExitCode show(const Context& context, const std::string& typed) {
-  const auto config = load_client_config(context.options);
-  if (!config) return context.report(config.error());
-  auto values = ValueDisplay::create(context.options, *config);
-  if (!values) return context.report(values.error(), ExitCode::kUsage);
-  auto key = state_key_of(padded_if_recorded(*config, context.timeout_ms(), typed));
-  if (!key) return context.report(key.error(), ExitCode::kUsage);
+CommandResult show(const Context& context, const std::string& typed) {
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  TRY_ASSIGN(auto values, as_usage_error(ValueDisplay::create(context.options, config)));
+  auto key = state_key_of(padded_if_recorded(config, context.timeout_ms(), typed));
+  TRY(as_usage_error(key));
   const auto fetch = [&] {
-    return call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) -> Result<v1::GetStateResponse> {
+    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) -> Result<v1::GetStateResponse> {
       if (key->starts_with(kCertificateKey)) TRY(prefetch_certificate(node, key->substr(kCertificateKey.size())));
       return node.state(*key);
     });
   };
   auto value = fetch();
-  if (!value) return context.report(value.error());
+  TRY(value);
   const std::string typed_key = *key;
   Assessment assessment;
   std::vector<v1::CertificateRecord> records;
   if (key->starts_with(kCertificateKey)) {
     const std::string number = key->substr(kCertificateKey.size());
-    assessment = fetch_certificate_verdict(context, *config, number);
-    auto named = state_of_any_node(*config, context.timeout_ms()).read([&](const StateReader& state) {
+    assessment = fetch_certificate_verdict(context, config, number);
+    auto named = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& state) {
       return certificates_named(state, number);
     });
     if (!named && !value->found() && named.error().reason == Reason::UNAVAILABLE) return context.report(named.error());
     if (named) records = *std::move(named);
-    for (v1::CertificateRecord& record : records) values->reveal(record);
+    for (v1::CertificateRecord& record : records) values.reveal(record);
     const v1::CertificateRecord* meant = obvious_record(records);
     if (meant == nullptr && !records.empty())
-      return show_several(context, *key, value->height(), assessment, records, *values);
+      return show_several(context, *key, value->height(), assessment, records, values);
     if (meant != nullptr) key = std::string(kCertificateKey) + meant->number();
     // The verdict on a printed number ignores voided records.
     if (meant != nullptr && is_recorded_id(meant->number()) && meant->state() == v1::CERTIFICATE_STATE_VOIDED)
-      assessment = fetch_certificate_verdict(context, *config, meant->number());
+      assessment = fetch_certificate_verdict(context, config, meant->number());
   } else if (!value->found() && key->starts_with(kTechnicalKey)) {
-    key = recorded_technical_key(context, *config, typed_key);
-    if (!key) return context.report(key.error());
+    key = recorded_technical_key(context, config, typed_key);
+    TRY(key);
   }
   if (*key != typed_key) value = fetch();
-  if (!value) return context.report(value.error());
-  if (!value->found()) return context.report(missing_record_error(context, *config, *key, value->height(), assessment));
-  const auto message = parse_state_value(*key, value->value());
-  if (!message) return context.report(message.error());
-  values->reveal(**message);
+  TRY(value);
+  if (!value->found()) return context.report(missing_record_error(context, config, *key, value->height(), assessment));
+  TRY_ASSIGN(const auto message, parse_state_value(*key, value->value()));
+  values.reveal(*message);
   const auto behind = records_behind_motion(*key, [&](const std::string& other) {
-    return call_any_node(*config, context.timeout_ms(), [&](NodeClient& node) { return node.value(other); });
+    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(other); });
   });
-  if (!behind) return context.report(behind.error());
-  const std::vector<std::string> notes = fetch_record_notes(context, *config, *key, value->value());
-  const auto lot_concerns = fetch_lot_concerns(context, *config, *key);
-  const auto corrections = fetch_corrections(context, *config, *key, **message);
-  if (!corrections) return context.report(corrections.error());
+  TRY(behind);
+  const std::vector<std::string> notes = fetch_record_notes(context, config, *key, value->value());
+  const auto lot_concerns = fetch_lot_concerns(context, config, *key);
+  TRY_ASSIGN(const auto corrections, fetch_corrections(context, config, *key, *message));
   if (context.options.json) {
     json::object response{{"key", *key}, {"height", value->height()}};
-    values->add_record(**message, response);
-    if (*corrections) response["corrections"] = prepare::corrections_to_json(**corrections);
+    values.add_record(*message, response);
+    if (corrections) response["corrections"] = prepare::corrections_to_json(*corrections);
     json::object referenced;
     for (const ReferencedRecord& other : *behind) referenced[other.key] = record_to_json(*other.record);
     if (!referenced.empty()) response["referenced"] = std::move(referenced);
     if (assessment) response["paper"] = to_json(*assessment);
-    add_vouching_and_origins(**message, response);
-    if (records.size() > 1) response["records"] = records_to_json(records, *values);
+    add_vouching_and_origins(*message, response);
+    if (records.size() > 1) response["records"] = records_to_json(records, values);
     if (lot_concerns) facts::add_to_json(*lot_concerns, response);
     add_all_notes(notes, assessment, response);
     context.out << response << '\n';
-  } else if (*corrections && (*message)->GetDescriptor() == v1::CorrectionRecord::descriptor()) {
-    print_corrections(context.out, **corrections);
+  } else if (corrections && message->GetDescriptor() == v1::CorrectionRecord::descriptor()) {
+    print_corrections(context.out, *corrections);
   } else {
     if (assessment) print_verdict(context.out, *assessment);
     if (lot_concerns) print_concerns(context.out, *lot_concerns);
-    const bool has_voucher = print_vouching(context.out, **message);
+    const bool has_voucher = print_vouching(context.out, *message);
     for (const std::string& note : notes) context.out << "NOTE: " << printable(note) << '\n';
     if (has_voucher) context.out << '\n';
-    json::object fields = with_correction_fields(**message, values->fields(**message));
+    json::object fields = with_correction_fields(*message, values.fields(*message));
     if (!notes.empty() || fields.contains("revoked")) fields.stable_erase("awaits_approval");  // The key has ended.
     record_fields(fields).print(context.out);
     print_history(context.out, fields, assessment ? assessment->concerns : facts::Concerns());
-    if (*corrections) print_corrections(context.out, **corrections);
+    if (corrections) print_corrections(context.out, *corrections);
     print_unchecked_totals(context, *key);
     if (records.size() > 1) {
       context.out << "\nAll records with this number:\n\n";
@@ -383,9 +379,8 @@ void keep_column_if_filled(std::string header, std::vector<std::string>& headers
   for (auto& row : rows) row.erase(row.begin() + static_cast<std::ptrdiff_t>(column));
 }
 
-ExitCode list(const Context& context, const ListOptions& options) {
-  const auto config = load_client_config(context.options);
-  if (!config) return context.report(config.error());
+CommandResult list(const Context& context, const ListOptions& options) {
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
   const RecordList& wanted = list_named(options.kind);
   const bool has_filter = !(options.state.empty() && options.exporter.empty() && options.importer.empty());
   if (options.kind != kCertificateList && has_filter) {
@@ -393,10 +388,8 @@ ExitCode list(const Context& context, const ListOptions& options) {
                                 "--state, --exporter and --importer apply only to certificates",
                                 "Remove these options."});
   }
-  for (const std::string* code : {&options.exporter, &options.importer})
-    if (auto known = check_participant(context, *config, *code); !known) return context.report(known.error());
-  auto values = ValueDisplay::create(context.options, *config);
-  if (!values) return context.report(values.error(), ExitCode::kUsage);
+  for (const std::string* code : {&options.exporter, &options.importer}) TRY(check_participant(context, config, *code));
+  TRY_ASSIGN(auto values, as_usage_error(ValueDisplay::create(context.options, config)));
   std::vector<std::string> headers;
   for (const RecordColumn& column : wanted.columns) headers.push_back(column.header);
   const bool is_assessed = options.kind == kCertificateList || wanted.kind->type == v1::LotRecord::descriptor();
@@ -405,19 +398,19 @@ ExitCode list(const Context& context, const ListOptions& options) {
   const auto handle_record = [&](const std::string& key, const std::string& value) {
     const auto message = parse_state_value(key, value);
     if (auto* signing_key = message ? dynamic_cast<v1::KeyRecord*>(message->get()) : nullptr)
-      apply_end_with_root_key(context, *config, *signing_key);
+      apply_end_with_root_key(context, config, *signing_key);
     json::object record = message ? record_to_json(**message) : json::object{};
     if (!is_wanted(options, record)) return true;
     ++shown;
     const bool is_encrypted = record.contains("declared_value");
-    if (is_encrypted) values->reveal(**message);
+    if (is_encrypted) values.reveal(**message);
     const std::string id = is_assessed ? key.substr(wanted.kind->prefix.size()) : "";
     if (context.options.json) {
       json::object line{{"key", key}, {"record", std::move(record)}};
-      if (is_encrypted) values->add_record(**message, line);
+      if (is_encrypted) values.add_record(**message, line);
       records.add(id, std::move(line), {});
     } else {
-      if (is_encrypted) record = values->cells(**message);
+      if (is_encrypted) record = values.cells(**message);
       for (auto& cells : rows_of(wanted, key, record)) {
         cells.push_back(message ? list_remarks(**message) : "");
         records.add(id, {}, std::move(cells));
@@ -432,16 +425,16 @@ ExitCode list(const Context& context, const ListOptions& options) {
     if (!certificate.ParseFromString(value) || !certificate.has_declared_value()) return;
     if (!is_wanted(options, record_to_json(certificate))) return;
     ++previewed;
-    values->prefetch(certificate);
+    values.prefetch(certificate);
   };
-  const auto named = for_each_table_match(context, *config, options, handle_record, preview);
+  const auto named = for_each_table_match(context, config, options, handle_record, preview);
   const auto listed = named ? *named
-                            : for_each_record(*config, context.timeout_ms(), std::string(wanted.kind->prefix),
+                            : for_each_record(config, context.timeout_ms(), std::string(wanted.kind->prefix),
                                               handle_record, preview, has_filter ? 0 : options.limit);
   records.flush();
   if (!listed)
     return context.report(listed.error(), shown > 0 ? ExitCode::kPartlyDone : exit_code_of(listed.error().reason));
-  warn_if_stale(context, node_stale_reason(context, *config));
+  warn_if_stale(context, node_stale_reason(context, config));
   if (!context.options.json) {
     auto& rows = records.rows;
     keep_column_if_filled("remarks", headers, rows);
@@ -477,40 +470,38 @@ Result<v1::GetEnvelopeResponse> find_envelope(const ClientConfig& config, std::i
   return try_nodes<v1::GetEnvelopeResponse>(config.default_first(), {{NodePort::kGrpc, timeout_ms}, find, rank});
 }
 
-ExitCode show_envelope_outcome(const Context& context, const std::string& id_text) {
+CommandResult show_envelope_outcome(const Context& context, const std::string& id_text) {
   const auto id = Digest::from_hex(id_text);
   if (!id)
     return context.report(Error{Reason::BAD_REQUEST, "ID", "this is not an envelope id",
                                 "Specify the 64 hexadecimal digits that were printed when the event was submitted."});
-  const auto config = load_client_config(context.options);
-  if (!config) return context.report(config.error());
-  const auto response = find_envelope(*config, context.timeout_ms(), *id);
-  if (!response) return context.report(response.error());
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  TRY_ASSIGN(const auto response, find_envelope(config, context.timeout_ms(), *id));
   const std::map<int, std::string> words{
       {v1::OUTCOME_FINAL, "accepted"}, {v1::OUTCOME_REFUSED, "refused"}, {v1::OUTCOME_PENDING, "pending"}};
-  const auto word = words.find(response->outcome());
+  const auto word = words.find(response.outcome());
   const std::string outcome = word == words.end() ? "unknown" : word->second;
-  const auto& refusal = response->refusal();
+  const auto& refusal = response.refusal();
   if (context.options.json) {
-    context.out << json::object{{"envelope_id", id->hex()},     {"outcome", outcome},
-                                {"height", response->height()}, {"log_index", response->log_index()},
-                                {"reason", refusal.reason()},   {"field", refusal.field()},
+    context.out << json::object{{"envelope_id", id->hex()},    {"outcome", outcome},
+                                {"height", response.height()}, {"log_index", response.log_index()},
+                                {"reason", refusal.reason()},  {"field", refusal.field()},
                                 {"message", refusal.message()}}
                 << '\n';
   } else {
     FieldList fields;
     fields.add("envelope", id->hex());
     fields.add("outcome", outcome);
-    if (response->outcome() == v1::OUTCOME_FINAL) {
-      fields.add("block", std::to_string(response->height()));
-      fields.add("log entry", std::to_string(response->log_index()));
+    if (response.outcome() == v1::OUTCOME_FINAL) {
+      fields.add("block", std::to_string(response.height()));
+      fields.add("log entry", std::to_string(response.log_index()));
     }
     fields.add("reason", refusal.reason());
     fields.add("field", refusal.field());
     fields.add("message", refusal.message());
     fields.print(context.out);
   }
-  switch (response->outcome()) {
+  switch (response.outcome()) {
     case v1::OUTCOME_FINAL:
       return ExitCode::kOk;
     case v1::OUTCOME_REFUSED:
@@ -532,7 +523,7 @@ void add_query_commands(CLI::App& app, Context& context) {
                    "Number of a certificate or technical certificate, id of a recorded certificate (such as "
                    "AO-0000123-IN) or of a correction, or the key of another record, such as participant/BW")
       ->required();
-  show_command->callback([&context, key] { context.action = [&context, key] { return show(context, *key); }; });
+  context.on_run(*show_command, [&context, key] { return show(context, *key); });
 
   auto* list_command = app.add_subcommand("list", "List certificates or other ledger records");
   const auto options = std::make_shared<ListOptions>();
@@ -554,14 +545,13 @@ void add_query_commands(CLI::App& app, Context& context) {
   list_command->add_option("--limit", options->limit, "Maximum number of records to list (default: all)")
       ->check([](const std::string& text) { return check_whole_number(text, 1); })
       ->type_name("N");
-  list_command->callback(
-      [&context, options] { context.action = [&context, options] { return list(context, *options); }; });
+  context.on_run(*list_command, [&context, options] { return list(context, *options); });
 
   auto* tx =
       app.add_subcommand("tx", "Show whether a submitted envelope (transaction) is accepted, refused or pending");
   const auto id = std::make_shared<std::string>();
   tx->add_option("ID", *id, "Envelope id (64 hexadecimal digits)")->required();
-  tx->callback([&context, id] { context.action = [&context, id] { return show_envelope_outcome(context, *id); }; });
+  context.on_run(*tx, [&context, id] { return show_envelope_outcome(context, *id); });
 }
 
 }  // namespace kimberlite::cli

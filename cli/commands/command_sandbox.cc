@@ -196,8 +196,8 @@ void print_sandbox(const Context& context, const ClientConfig& config, const std
       << std::flush;
 }
 
-ExitCode run_sandbox(const Context& context, const SandboxOptions& options, const std::string& example,
-                     const RunCommand& run) {
+CommandResult run_sandbox(const Context& context, const SandboxOptions& options, const std::string& example,
+                          const RunCommand& run) {
   if (options.released_default)
     context.err << "warning: " << default_rules_warning("`sandbox` without `start`", "use `kimberlite sandbox start`")
                 << '\n';
@@ -211,25 +211,19 @@ ExitCode run_sandbox(const Context& context, const SandboxOptions& options, cons
   }
   if (options.base_port) warn_about_outgoing_ports(*options.base_port, context.err);
   NodeProcesses processes;
-  for (const NodeAddress& node : config->nodes)
-    if (const auto started = processes.start(node.name, folder / "nodes" / node.name); !started)
-      return context.report(started.error());
-  const auto ready = wait_ready(folder, *config, processes, signals);
-  if (!ready) return context.report(ready.error());
-  if (!*ready) return ExitCode::kOk;
-  const auto tour = sandbox_has_sample(folder) ? load_sample(context, folder, run) : Result<std::string>();
-  if (!tour) return context.report(tour.error());
+  for (const NodeAddress& node : config->nodes) TRY(processes.start(node.name, folder / "nodes" / node.name));
+  TRY_ASSIGN(const auto ready, wait_ready(folder, *config, processes, signals));
+  if (!ready) return ExitCode::kOk;
+  TRY_ASSIGN(const auto tour, sandbox_has_sample(folder) ? load_sample(context, folder, run) : Result<std::string>());
   if (wait_for_stop_signal(signals)) return ExitCode::kOk;
-  print_sandbox(context, *config, folder, example, *tour);
-  while (!wait_for_stop_signal(signals))
-    if (const auto all = processes.check(); !all) return context.report(all.error());
+  print_sandbox(context, *config, folder, example, tour);
+  while (!wait_for_stop_signal(signals)) TRY(processes.check());
   return ExitCode::kOk;
 }
 
-ExitCode run_load_sample(const Context& context, const RunCommand& run) {
-  const auto tour = load_sample(context, context.options.home, run);
-  if (!tour) return context.report(tour.error());
-  context.out << *tour;
+CommandResult run_load_sample(const Context& context, const RunCommand& run) {
+  TRY_ASSIGN(const auto tour, load_sample(context, context.options.home, run));
+  context.out << tour;
   return ExitCode::kOk;
 }
 

@@ -282,10 +282,9 @@ std::vector<NodeStatusResponse> ask_all_nodes(const ClientConfig& config, std::i
   return responses;
 }
 
-ExitCode show_status(const Context& context) {
-  const auto config = load_client_config(context.options);
-  if (!config) return context.report(config.error());
-  const auto responses = ask_all_nodes(*config, context.timeout_ms());
+CommandResult show_status(const Context& context) {
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  const auto responses = ask_all_nodes(config, context.timeout_ms());
   const auto responding = std::count_if(responses.begin(), responses.end(),
                                         [](const auto& response) { return response.status.has_value(); });
   if (context.options.json) {
@@ -312,7 +311,7 @@ void add_status_command(CLI::App& app, Context& context) {
   command->footer(
       "The exit code is 3 if no node responds, 5 if only some nodes respond, and 8 if all nodes respond but none "
       "can finalize blocks, because the network is stalled or the nodes are still catching up.");
-  command->callback([&context] { context.action = [&context] { return show_status(context); }; });
+  context.on_run(*command, [&context] { return show_status(context); });
 }
 
 }  // namespace kimberlite::cli

@@ -411,14 +411,14 @@ Result<void> save_workbook(const Context& context, const Query& query, const std
 }
 
 /// Runs a table query and prints the result. Text output shows `empty_message`, if set, in place of a count of 0 rows.
-ExitCode run_query(const Context& context, const TableOptions& options, std::string_view column,
-                   std::string_view empty_message) {
+CommandResult run_query(const Context& context, const TableOptions& options, std::string_view column,
+                        std::string_view empty_message) {
   const bool is_anomalies_of_party = options.table == "anomalies" && is_participant_code(options.subject);
-  const auto query = build_query(options, is_anomalies_of_party ? "party" : column);
-  if (!query) return context.report(query.error(), ExitCode::kUsage);
+  TRY_ASSIGN(const auto query, as_usage_error(build_query(options, is_anomalies_of_party ? "party" : column)));
   if (!options.workbook.empty()) {
-    const Result<void> saved = save_workbook(context, *query, options.workbook);
-    return saved ? ExitCode::kOk : context.report(saved.error());
+    TRY(save_workbook(context, query, options.workbook));
+    context.print_saved(options.workbook);
+    return ExitCode::kOk;
   }
   const auto refused = [&](const Error& why) {
     const bool no_party = why.reason == Reason::BAD_REQUEST && column == "participant" && !options.subject.empty();
@@ -429,16 +429,15 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   // streamed only if it fills more than one page.
   const bool wants_all_rows = options.csv && !options.limit && !options.offset;
   const auto stream_csv = [&] {
-    const auto written = write_csv(context, *query, options.file);
+    const auto written = write_csv(context, query, options.file);
     return written ? ExitCode::kOk : refused(written.error());
   };
   if (wants_all_rows && column != "number") return stream_csv();
-  const auto result = query_tables(context, *query, options.file);
+  const auto result = query_tables(context, query, options.file);
   // The tables of `trace` fail for a hidden certificate, so an empty one needs no explanation.
   const bool no_rows = result ? result->rows.empty() && !options.is_trace
                               : result.error().reason == Reason::NOT_FOUND && result.error().field != "table";
-  if (no_rows && column == "number" && !options.offset)
-    if (const auto read = check_certificate_visible(context, options); !read) return context.report(read.error());
+  if (no_rows && column == "number" && !options.offset) TRY(check_certificate_visible(context, options));
   if (!result) return refused(result.error());
   if (wants_all_rows && result->more) return stream_csv();
   warn_if_stale(context, result->stale_reason);
@@ -449,9 +448,9 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
   if (options.csv)
     context.out << tables::to_csv(*result);
   else
-    print_with_concerns(context, options, query->table, *result, options.offset ? "" : empty_message);
+    print_with_concerns(context, options, query.table, *result, options.offset ? "" : empty_message);
   if (!options.csv && !context.options.json) {
-    context.out << tables::origin_range_line(*query, *result);
+    context.out << tables::origin_range_line(query, *result);
     for (const std::string& line : tables::flow_summary_lines(*result)) context.out << printable(line) << '\n';
   }
   if (options.table == "today" && column == "participant" && !options.subject.empty() && options.office.empty() &&
@@ -464,20 +463,19 @@ ExitCode run_query(const Context& context, const TableOptions& options, std::str
 }
 
 /// Runs the command `anomalies`. People get the node's overview, unless they ask about one pair or certificate.
-ExitCode list_anomalies(const Context& context, const TableOptions& options, const QueryShortcut& shortcut) {
+CommandResult list_anomalies(const Context& context, const TableOptions& options, const QueryShortcut& shortcut) {
   const auto list_single_rows = [&] { return run_query(context, options, shortcut.column, shortcut.empty_message); };
   const bool has_party = is_participant_code(options.subject);
   if (options.csv || context.options.json || (!has_party && !options.subject.empty())) return list_single_rows();
-  auto query = build_query(options, "party");
-  if (!query) return context.report(query.error(), ExitCode::kUsage);
-  query->conditions.push_back({"overview", "1"});
-  const auto overview = query_tables(context, *query, options.file);
+  TRY_ASSIGN(auto query, as_usage_error(build_query(options, "party")));
+  query.conditions.push_back({"overview", "1"});
+  const auto overview = query_tables(context, query, options.file);
   // A node of release 0.5.0 and the files of earlier releases have no overview. It also needs all rows, which can take
   // too long on a large ledger.
   if (!overview)
     return overview.error().reason == Reason::UNAVAILABLE ? context.report(overview.error()) : list_single_rows();
   warn_if_stale(context, overview->stale_reason);
-  print_explained(context, options, query->table, *overview, options.offset ? "" : shortcut.empty_message);
+  print_explained(context, options, query.table, *overview, options.offset ? "" : shortcut.empty_message);
   const auto group = std::ranges::find_if(overview->rows, [&](const auto& row) {
     return tables::cell_text(*overview, row, "quantity").ends_with("_group");
   });
@@ -489,9 +487,9 @@ ExitCode list_anomalies(const Context& context, const TableOptions& options, con
 }
 
 /// Like run_query(), and then warns of what the result omits. That comes last, so that a long result does not hide it.
-ExitCode run_query_and_warn(const Context& context, const TableOptions& options, std::string_view column,
-                            std::string_view empty_message) {
-  const ExitCode outcome = run_query(context, options, column, empty_message);
+CommandResult run_query_and_warn(const Context& context, const TableOptions& options, std::string_view column,
+                                 std::string_view empty_message) {
+  TRY_ASSIGN(const ExitCode outcome, run_query(context, options, column, empty_message));
   const auto query = build_query(options, column);
   if (outcome != ExitCode::kOk || !query) return outcome;
   const bool is_export = options.csv || !options.workbook.empty() || (options.is_trace && context.options.json);
@@ -548,18 +546,14 @@ void add_table_commands(CLI::App& app, Context& context) {
           ->transform([](const std::string& code) { return absl::AsciiStrToUpper(code); });
     if (shortcut.table == tables::kTrace) add_trace_options(*command, *options);
     add_options(*command, *options);
-    command->callback([&context, options, &shortcut] {
-      context.action = [&context, options, &shortcut] {
-        if (shortcut.column == "number")
-          options->subject = spelling_in_tables(context, options->subject, options->file);
-        if (shortcut.table == "history") {
-          const auto id = history_subject(context, *options);
-          if (!id) return context.report(id.error());
-          options->subject = *id;
-        }
-        if (shortcut.table == "anomalies") return list_anomalies(context, *options, shortcut);
-        return run_query_and_warn(context, *options, shortcut.column, shortcut.empty_message);
-      };
+    context.on_run(*command, [&context, options, &shortcut]() -> CommandResult {
+      if (shortcut.column == "number") options->subject = spelling_in_tables(context, options->subject, options->file);
+      if (shortcut.table == "history") {
+        TRY_ASSIGN(const auto id, history_subject(context, *options));
+        options->subject = id;
+      }
+      if (shortcut.table == "anomalies") return list_anomalies(context, *options, shortcut);
+      return run_query_and_warn(context, *options, shortcut.column, shortcut.empty_message);
     });
   }
   auto* command = app.add_subcommand("query", "Query any table of the ledger")->alias("ask");
@@ -574,9 +568,7 @@ void add_table_commands(CLI::App& app, Context& context) {
                    "Save the certificates in this new Excel workbook (only for the tables certificates and parcels)")
       ->type_name("FILE")
       ->excludes("--csv", "--limit", "--offset", "--tables");
-  command->callback([&context, options] {
-    context.action = [&context, options] { return run_query_and_warn(context, *options, "", ""); };
-  });
+  context.on_run(*command, [&context, options] { return run_query_and_warn(context, *options, "", ""); });
 }
 
 }  // namespace kimberlite::cli

@@ -246,20 +246,18 @@ std::string counted_values(std::size_t values, std::size_t certificates) {
                       certificates == 1 ? " certificate" : " certificates");
 }
 
-ExitCode export_values(const Context& context, const ValueExportArguments& arguments) {
-  const auto collected = collect_values(context, arguments);
-  if (!collected) return context.report(collected.error());
-  if (const auto written = write_value_export(arguments.out, *collected); !written)
-    return context.report(written.error());
-  const std::set<std::string>& incomplete = collected->incomplete;
+CommandResult export_values(const Context& context, const ValueExportArguments& arguments) {
+  TRY_ASSIGN(const auto collected, collect_values(context, arguments));
+  TRY(write_value_export(arguments.out, collected));
+  const std::set<std::string>& incomplete = collected.incomplete;
   if (context.options.json)
     context.out << json::object{{"file", arguments.out},
-                                {"certificates", collected->numbers.size()},
-                                {"values", collected->seeds.size()},
+                                {"certificates", collected.numbers.size()},
+                                {"values", collected.seeds.size()},
                                 {"incomplete", json::array(incomplete.begin(), incomplete.end())}}
                 << '\n';
   else
-    context.out << "Wrote " << counted_values(collected->seeds.size(), collected->numbers.size()) << " to "
+    context.out << "Wrote " << counted_values(collected.seeds.size(), collected.numbers.size()) << " to "
                 << arguments.out
                 << " (mode 0600).\nThe file is not encrypted, so send it over a secure channel. Its recipient runs "
                    "`kimberlite values check`.\n";
@@ -358,13 +356,12 @@ std::set<Epoch> epochs_of_export(const v1::ValueExport& content) {
   return epochs;
 }
 
-ExitCode check_values(const Context& context, const ValueCheckArguments& arguments) {
-  const auto bytes = read_file(arguments.file, kValueExportBytesMax);
-  if (!bytes) return context.report(bytes.error(), ExitCode::kUsage);
-  const auto genesis = arguments.genesis.empty() ? load_home_genesis(context.options) : load_genesis(arguments.genesis);
-  if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  const auto content = parse_value_export(*bytes, arguments.file);
-  const auto certificates = content ? verify_value_export(*content, *genesis) : std::unexpected(content.error());
+CommandResult check_values(const Context& context, const ValueCheckArguments& arguments) {
+  TRY_ASSIGN(const auto bytes, as_usage_error(read_file(arguments.file, kValueExportBytesMax)));
+  TRY_ASSIGN(const auto genesis, as_usage_error(arguments.genesis.empty() ? load_home_genesis(context.options)
+                                                                          : load_genesis(arguments.genesis)));
+  const auto content = parse_value_export(bytes, arguments.file);
+  const auto certificates = content ? verify_value_export(*content, genesis) : std::unexpected(content.error());
   if (!certificates) {
     Error error = certificates.error();
     if (content) error.field = absl::StrCat(arguments.file, " (field ", error.field, ")");
@@ -382,8 +379,8 @@ ExitCode check_values(const Context& context, const ValueCheckArguments& argumen
     json::array numbers;
     for (const Epoch epoch : epochs) numbers.emplace_back(epoch.value);
     context.out << json::object{{"verified", true},
-                                {"network_name", genesis->genesis->network_name()},
-                                {"chain_id", genesis->chain_id.hex()},
+                                {"network_name", genesis.genesis->network_name()},
+                                {"chain_id", genesis.chain_id.hex()},
                                 {"values", rows},
                                 {"epochs", numbers},
                                 {"comparison", comparison_to_json({})}}
@@ -393,8 +390,8 @@ ExitCode check_values(const Context& context, const ValueCheckArguments& argumen
     context.err << describe_uncompared(epochs) << '\n';
   } else {
     print_exported_table(context.out, rows);
-    context.out << "\nVerified: the values shown match signed records of "
-                << printable(genesis->genesis->network_name()) << ", chain id " << genesis->chain_id.hex() << ".\n"
+    context.out << "\nVerified: the values shown match signed records of " << printable(genesis.genesis->network_name())
+                << ", chain id " << genesis.chain_id.hex() << ".\n"
                 << describe_uncompared(epochs)
                 << "\nThe export does not show later changes, or whether other certificates exist.\n";
   }
@@ -425,8 +422,7 @@ void add_values_export(CLI::App& values, Context& context) {
   command->footer(
       "The file includes corrected and withdrawn values, and reveals no viewing key. Anyone who has it can read the "
       "values. The exit code is 5 if your keys do not open all of them.");
-  command->callback(
-      [&context, arguments] { context.action = [&context, arguments] { return export_values(context, *arguments); }; });
+  context.on_run(*command, [&context, arguments] { return export_values(context, *arguments); });
 }
 
 void add_values_check(CLI::App& values, Context& context) {
@@ -440,8 +436,7 @@ void add_values_check(CLI::App& values, Context& context) {
   command->add_flag("--csv", arguments->csv, "Print the values as CSV");
   command->footer(
       "The exit code is 4 if the file is damaged, a proof is invalid, or a seed does not match the ledger.");
-  command->callback(
-      [&context, arguments] { context.action = [&context, arguments] { return check_values(context, *arguments); }; });
+  context.on_run(*command, [&context, arguments] { return check_values(context, *arguments); });
 }
 
 }  // namespace

@@ -107,17 +107,15 @@ void reveal_events(json::object& leaf, const ValueOpener& open) {
   }
 }
 
-ExitCode watch(const Context& context, const WatchOptions& options) {
+CommandResult watch(const Context& context, const WatchOptions& options) {
   if (options.alerts) return watch_alerts(context, options.count);
-  const auto config = load_client_config(context.options);
-  if (!config) return context.report(config.error());
-  auto values = ValueReader::create(context.options, *config);
-  if (!values) return context.report(values.error(), ExitCode::kUsage);
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  TRY_ASSIGN(auto values, as_usage_error(ValueReader::create(context.options, config)));
   std::uint64_t seen = 0;
   std::mutex output_mutex;
   const auto each = [&](const v1::WatchResponse& response) {
     json::object leaf = leaf_to_json(response.index(), response.leaf());
-    if (context.options.json && values->is_confidential()) reveal_events(leaf, values->opener());
+    if (context.options.json && values.is_confidential()) reveal_events(leaf, values.opener());
     if (context.options.json)
       context.out << leaf << '\n' << std::flush;
     else
@@ -128,8 +126,8 @@ ExitCode watch(const Context& context, const WatchOptions& options) {
     const std::lock_guard writing(output_mutex);
     context.err << "interrupted: " << printable(why.to_string()) << " Resuming from log entry " << next << '\n';
   };
-  const std::jthread monitor = start_staleness_monitor(context, *config, output_mutex);
-  const auto followed = follow_log(*config, context.timeout_ms(), options.from, {each, interrupted});
+  const std::jthread monitor = start_staleness_monitor(context, config, output_mutex);
+  const auto followed = follow_log(config, context.timeout_ms(), options.from, {each, interrupted});
   return followed ? ExitCode::kOk : context.report(followed.error());
 }
 
@@ -153,7 +151,7 @@ void add_watch_command(CLI::App& app, Context& context) {
   command->footer(
       "If the node goes offline, the command continues with the next node that responds. To resume later, set --from "
       "to the last printed index plus 1.");
-  command->callback([&context, options] { context.action = [&context, options] { return watch(context, *options); }; });
+  context.on_run(*command, [&context, options] { return watch(context, *options); });
 }
 
 }  // namespace kimberlite::cli

@@ -71,7 +71,7 @@ std::vector<AlertQuery> alert_queries(const Context& context, const tables::Quer
 
 }  // namespace
 
-ExitCode watch_alerts(const Context& context, std::uint64_t count) {
+CommandResult watch_alerts(const Context& context, std::uint64_t count) {
   auto indicators = query_tables(context, {.table = "indicators"});
   // A node that has just started builds its tables before it can serve queries.
   while (!indicators && tables_are_building(indicators.error())) {
@@ -79,7 +79,7 @@ ExitCode watch_alerts(const Context& context, std::uint64_t count) {
     std::this_thread::sleep_for(kPause);
     indicators = query_tables(context, {.table = "indicators"});
   }
-  if (!indicators) return context.report(indicators.error());
+  TRY(indicators);
   const std::vector<AlertQuery> queries = alert_queries(context, *indicators);
   std::set<std::string> seen;           // identities of the alerts seen so far
   std::set<std::string> polled_before;  // queries polled at least once; the first poll raises no alerts

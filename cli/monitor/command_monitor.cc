@@ -306,8 +306,7 @@ void add_monitor_command(CLI::App& app, Context& context) {
       "also audits each new block. It prints one line when an alert begins, and one when it ends.\nWith --once, the "
       "exit code is the first that applies: 4 for a fork, a failed audit, a disaster recovery or a source with invalid "
       "data, 8 for a frozen log, 3 if no source could be compared, and 5 for any other alert.");
-  command->callback(
-      [&context, options] { context.action = [&context, options] { return run_monitor(context, *options); }; });
+  context.on_run(*command, [&context, options] { return run_monitor(context, *options); });
 }
 
 }  // namespace kimberlite::cli

@@ -1,5 +1,7 @@
-// Prints errors to standard error, with the reason, field, message and remedy.
 #include "cli/terminal/context.h"
+
+#include <CLI/CLI.hpp>
+#include <boost/json.hpp>
 
 #include "cli/terminal/colour.h"
 #include "proto/base/printable.h"
@@ -20,11 +22,27 @@ std::string shortened_error(const std::string& line) {
 
 }  // namespace
 
+CommandError::CommandError(Error cause, std::optional<ExitCode> exit_code)
+    : error(std::move(cause)), code(exit_code.value_or(exit_code_of(error.reason))) {}
+
+void Context::on_run(CLI::App& command, std::function<CommandResult()> chosen) {
+  command.callback([this, run = std::move(chosen)] { action = run; });
+}
+
+void Context::print_saved(const std::string& file) const {
+  print({{"outcome", "saved"}, {"file", file}}, "");
+}
+
+void Context::print(const boost::json::value& json, const std::string& text) const {
+  out << (options.json ? boost::json::serialize(json) + '\n' : text);
+}
+
 ExitCode Context::report(const Error& error) const {
   return report(error, exit_code_of(error.reason));
 }
 
 ExitCode Context::report(const Error& error, ExitCode code) const {
+  if (!first_error) first_error = error;
   // A configuration error may list one problem per line. Other messages can quote untrusted text, so escape their
   // newlines.
   const bool lines = error.reason == Reason::BAD_CONFIGURATION;

@@ -2,12 +2,19 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <functional>
+#include <optional>
 #include <ostream>
 #include <string>
+#include <utility>
 
 #include "cli/terminal/exit_code.h"
 #include "proto/base/error.h"
+
+namespace boost::json {
+class value;
+}
 
 namespace CLI {
 class App;
@@ -28,13 +35,37 @@ struct GlobalOptions {
   std::int64_t timeout_s = 10;    ///< timeout for one request to a node
 };
 
+/// An error that ends a command. Its exit code is that of its reason, unless another is given.
+struct CommandError {
+  // NOLINTNEXTLINE(google-explicit-constructor): TRY passes on an Error.
+  CommandError(Error cause, std::optional<ExitCode> exit_code = std::nullopt);
+  Error error;
+  ExitCode code;
+};
+
+using CommandResult = std::expected<ExitCode, CommandError>;
+
+/// Gives a failure the exit code for invalid input, whatever its reason is.
+template <typename T>
+std::expected<T, CommandError> as_usage_error(Result<T> result) {
+  if (result) return std::expected<T, CommandError>(std::move(result));
+  return std::unexpected(CommandError(std::move(result).error(), ExitCode::kUsage));
+}
+
 /// Shared state of one invocation. The selected command sets `action` during parsing, and run() calls it afterwards.
 struct Context {
   GlobalOptions options;
   std::ostream& out;
   std::ostream& err;
-  std::function<ExitCode()> action;
+  std::function<CommandResult()> action;
+  mutable std::optional<Error> first_error = {};  ///< the first error that report() printed
 
+  /// Makes `chosen` the action if the command line selects `command`. run() reports the error that it returns.
+  void on_run(CLI::App& command, std::function<CommandResult()> chosen);
+  /// With --json, prints the result of a command that only writes `file`.
+  void print_saved(const std::string& file) const;
+  /// Prints `json` as one line with --json, and otherwise `text`.
+  void print(const boost::json::value& json, const std::string& text) const;
   /// Returns the timeout for one request to a node.
   [[nodiscard]] std::int64_t timeout_ms() const { return options.timeout_s * 1000; }
   /// Prints "error: REASON field: message. remedy" to `err`, and returns the exit code for the error's reason.
