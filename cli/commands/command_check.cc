@@ -142,13 +142,7 @@ Result<LedgerReport> ask_ledger(const Context& context, const ClientConfig& conf
       report.receipt = facts::find_printed_receipt(revisions, receipt_token);
       return report;
     };
-    const auto list = [&node](const std::string& prefix) {
-      auto records = node.values(prefix);
-      return records ? std::optional(*std::move(records)) : std::nullopt;
-    };
-    RemoteState state([&node](const std::string& key) { return node.value(key); }, list,
-                      RemoteState::Series::kNotPrefetched);
-    TRY_ASSIGN(LedgerReport report, state.read(assess));
+    TRY_ASSIGN(LedgerReport report, state_of_node(node).read(assess));
     if (report.certificate) add_concerns_of_hidden_records(context, *report.certificate, report.assessment);
     if (!envelope || !status.progressing()) return report;
     if (const auto found = node.envelope(envelope_id)) report.has_envelope = found->outcome() == v1::OUTCOME_FINAL;

@@ -46,13 +46,6 @@ struct NodeReplaceArguments {
   bool yes = false;
 };
 
-/// Returns a view of the ledger that reads each record once, from any node.
-RemoteState ledger_view(const Context& context, const ClientConfig& config) {
-  return RemoteState([&context, &config](const std::string& key) {
-    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
-  });
-}
-
 bool is_validator(const ledger::VotingSet& set, const Validator& node) {
   return std::ranges::find(set.validators.all(), node) != set.validators.all().end();
 }
@@ -154,7 +147,7 @@ Result<void> register_new_key(const Context& context, const ClientConfig& config
                               const Validator& fresh) {
   TRY(submit_key_event(context, "node.register", next, fresh.participant, Reason::KEY_EXISTS));
   // Under rules version 1, node.register changes the validator set at once. Later versions also need node.ready.
-  TRY_ASSIGN(const auto set, ledger_view(context, config).read(ledger::voting_set));
+  TRY_ASSIGN(const auto set, state_of_any_node(config, context.timeout_ms()).read(ledger::voting_set));
   if (!is_validator(set, fresh)) TRY(submit_key_event(context, "node.ready", next, fresh.participant));
   return {};
 }
@@ -174,7 +167,7 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
   const Validator fresh{arguments.party, new_key};
 
   TRY_ASSIGN(const auto config, load_client_config(context.options));
-  RemoteState state = ledger_view(context, config);
+  RemoteState state = state_of_any_node(config, context.timeout_ms());
   TRY_ASSIGN(const auto set, state.read(ledger::voting_set));
   const bool resumed = is_validator(set, fresh);
   TRY(check_is_node_key(state, set, {arguments.party, old_key}, resumed, arguments.file));

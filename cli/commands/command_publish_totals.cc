@@ -60,9 +60,7 @@ Result<guidance::TradeDraft> draft_quarter(const Context& context, const ClientC
     values.fetch_seeds(certificate);
     return values.opener()(value);
   };
-  RemoteState remote([&](const std::string& key) {
-    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
-  });
+  RemoteState remote = state_of_any_node(config, context.timeout_ms());
   TRY_ASSIGN(auto draft, remote.read([&](const StateReader& state) {
     return guidance::draft_trade_report(
         {state, TimeMs{status.ledger_time_ms()}, arguments.party, arguments.period,

@@ -252,8 +252,7 @@ void print_status_table(const Context& context, const std::vector<NodeStatusResp
 /// Returns the write quota of the node's participant, or nullopt if there is none or the node does not respond.
 std::optional<guidance::WriteQuota> fetch_write_quota(NodeClient& node, const Result<v1::GetStatusResponse>& status) {
   if (!status || !has_feature(status->rules(), RulesFeature::kWriteQuota)) return std::nullopt;
-  RemoteState state([&](const std::string& key) { return node.value(key); });
-  const auto write_quota = state.read([&](const StateReader& records) {
+  const auto write_quota = state_of_node(node).read([&](const StateReader& records) {
     return guidance::write_quota_of(records, status->participant(), TimeMs{status->ledger_time_ms()});
   });
   return write_quota ? *write_quota : std::nullopt;

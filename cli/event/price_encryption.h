@@ -8,7 +8,9 @@
 #include <string>
 #include <vector>
 
+#include <boost/json/object.hpp>
 #include "cli/home/home.h"
+#include "cli/nodes/remote_state.h"
 #include "cli/terminal/context.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/prepare/encryption.h"
@@ -26,6 +28,8 @@ struct EncryptionRequest {
   bool is_offline = false;                    ///< If set, no node is asked.
   std::vector<std::string> proof_files = {};  ///< --with-proof, which is used offline
   bool will_send = false;                     ///< If set, the result of an attempt without a response is used again.
+  boost::json::object typed = {};             ///< The user's own fields.
+  RemoteState::Fetch stated = {};             ///< Reads a record without a proof. It is not used offline.
 };
 
 class PriceEncryption {
@@ -34,7 +38,7 @@ class PriceEncryption {
   PriceEncryption(const Context& context, const ClientConfig& config, const GenesisDocument& genesis)
       : context_(context), config_(config), genesis_(genesis) {}
 
-  /// Returns the event to sign. Fails as prepare::encrypt_prices() and fetch_proven_record() do. Offline, fails with
+  /// Returns the event to sign. Fails as prepare::encrypt() and fetch_proven_record() do. Offline, fails with
   /// UNAVAILABLE if a proof is missing, and with the errors of verify_state_proof() if a given one is invalid.
   Result<prepare::Encrypted> encrypt(const EncryptionRequest& request, const v1::Event& event);
 
@@ -45,8 +49,8 @@ class PriceEncryption {
   void forget_retry() const;
 
  private:
-  /// Returns the record from a node's proof, or from `founding` if the network has no block yet.
-  Result<std::optional<std::string>> fetch_record(const std::string& key, const StateChanges& founding);
+  /// Returns the record from a node's proof, which it caches.
+  Result<std::optional<std::string>> fetch_record(const std::string& key);
   /// Returns the record from the newest of the given proofs and the cached one, or nullopt if there is no proof.
   Result<std::optional<ProvenState>> stored_proof(const std::vector<std::string>& files, const std::string& key);
   [[nodiscard]] std::filesystem::path cache_file(std::string key) const;

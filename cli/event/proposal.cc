@@ -41,9 +41,7 @@ Result<boost::json::object> make_motion_for(const v1::Event& event, const Propos
                              {"event", event_to_json(event)}};
   if (!arguments.meeting.empty()) motion["meeting"] = arguments.meeting;
   if (!arguments.closes.empty()) return motion;
-  RemoteState state([&](const std::string& key) {
-    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
-  });
+  RemoteState state = state_of_any_node(config, context.timeout_ms());
   TRY_ASSIGN(const TimeMs closes, state.read([&](const StateReader& records) {
     return guidance::default_motion_deadline(records, event, arguments.meeting, rules_version, ledger_time);
   }));

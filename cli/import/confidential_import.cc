@@ -23,15 +23,11 @@ namespace kimberlite::cli {
 namespace {
 
 using prepare::Encrypted;
+using prepare::has_plaintext_price;
 
 /// How often a proof is requested again if it differs from the unproven record. The delay grows with each attempt.
 constexpr int kProofRetriesMax = 10;
 constexpr std::chrono::milliseconds kProofRetryDelay{40};
-
-bool has_plaintext_price(const v1::Event& event) {
-  const auto content = open_event(event);
-  return content && !find_plaintext_price(*content->kind, *content->message).empty();
-}
 
 /// Returns the commitment of the event's encrypted value, or "".
 std::string commitment_in(const v1::Event& event) {
@@ -40,20 +36,8 @@ std::string commitment_in(const v1::Event& event) {
   return value == nullptr ? std::string() : value->commitment();
 }
 
-/// Returns a refusal whose field has its whole path in the envelope, as in a node's refusal.
-Result<Result<Encrypted>> refusal_of(const v1::Event& event, Error error) {
-  error.field = "events[0]." + event_kind_named(event_name(event))->path + "." + error.field;
-  return Result<Result<Encrypted>>(std::in_place, std::unexpected(std::move(error)));
-}
-
 std::string cache_key_of(const v1::ConfidentialValue& value) {
   return value.commitment() + value.amounts() + value.number();
-}
-
-template <typename Record>
-bool is_key_of(const std::string& key) {
-  const RecordKind* kind = record_kind_of_key(key);
-  return kind != nullptr && kind->type == Record::descriptor();
 }
 
 }  // namespace
@@ -104,8 +88,7 @@ Result<std::vector<v1::CertificateRecord>> ConfidentialImport::unopened_certific
   const auto is_known = [this](const v1::ConfidentialValue* value) {
     return seeds_.has_seed_for(*value) || opened_.contains(cache_key_of(*value));
   };
-  RemoteState records([&](const std::string& key) { return completion_.stored_record(party, key); });
-  return records.read([&](const StateReader& state) {
+  return completion_.read_stored(party, [&](const StateReader& state) {
     std::vector<v1::CertificateRecord> unopened;
     for (const std::string& number : records_concerned(event)) {
       if (!is_certificate_number(number)) continue;
@@ -139,13 +122,9 @@ void ConfidentialImport::open_ahead(const UpcomingLine& upcoming, const std::str
   for (const auto& [party, certificates] : by_party) options_.fetch_seeds(party, certificates);
 }
 
-Result<std::optional<std::string>> ConfidentialImport::read_record(const std::string& party, const std::string& key,
-                                                                   bool proves_certificates) {
+Result<std::optional<std::string>> ConfidentialImport::proven_record(const std::string& party, const std::string& key) {
   TRY_ASSIGN(auto stated, completion_.stored_record(party, key));
-  const bool decides = is_key_of<v1::ViewingKeyRecord>(key) || is_key_of<v1::ParticipantRecord>(key) ||
-                       is_key_of<v1::ReviewRecord>(key) ||
-                       (proves_certificates && is_key_of<v1::CertificateRecord>(key));
-  if (!decides || !options_.prove) return stated;
+  if (!options_.prove) return stated;
   // The unproven record only shows whether the last proof is still current.
   if (const auto known = proven_.find(key); known != proven_.end() && known->second == stated) return stated;
   TRY_ASSIGN(auto proven, options_.prove(key));
@@ -161,73 +140,47 @@ Result<std::optional<std::string>> ConfidentialImport::read_record(const std::st
   return proven;
 }
 
-Result<Result<Encrypted>> ConfidentialImport::encrypt(const std::string& party, TimeMs ledger_time,
-                                                      const v1::Event& event) {
-  bool has_read_certificate = false;
-  std::string opened_seed;
-  const ValueOpener open_declared = [&](const v1::ConfidentialValue& value) {
-    std::optional<OpenedValue> opened = open(value);
-    if (opened) opened_seed = opened->seed;
-    return opened;
-  };
-  const auto attempt = [&](bool proves_certificates) {
-    RemoteState records([&](const std::string& key) {
-      has_read_certificate = has_read_certificate || is_key_of<v1::CertificateRecord>(key);
-      return read_record(party, key, proves_certificates);
-    });
-    return records.read([&](const StateReader& state) {
-      return prepare::encrypt_prices({state, ledger_time, chain_id_.view(), party, open_declared}, event);
-    });
-  };
-  TRY_ASSIGN(auto encrypted, attempt(false));
-  // A certificate's parties decide who can open a new value. Most receipts repeat the declared value, and need no
-  // proof. The cache may also predate a certificate that another client has just issued.
-  const bool is_new =
-      encrypted && (!encrypted->first_seed.empty() || (!encrypted->seed.empty() && encrypted->seed != opened_seed));
-  const bool is_missing = !encrypted && encrypted.error().reason == Reason::UNKNOWN_CERTIFICATE;
-  // An amendment can encrypt the declared value's own seed for another importer.
-  const bool amends = event_name(event) == "correct.certificate" || event.has_certificate_correct() ||
-                      event.other().Is<v1::CertificateAmendRecord>();
-  if (has_read_certificate && (is_new || is_missing || amends)) return attempt(true);
-  return Result<Result<Encrypted>>(std::in_place, std::move(encrypted));
-}
-
-Result<Result<Encrypted>> ConfidentialImport::prepare_review(const Signer& signer, TimeMs ledger_time,
-                                                             const v1::Event& event) {
-  RemoteState records([&](const std::string& key) { return read_record(signer.party, key, false); });
-  TRY_ASSIGN(auto prepared, records.read([&](const StateReader& state) {
-    return reviews_.prepare(state, ledger_time, signer, event);
-  }));
-  if (!prepared && prepared.error().reason == Reason::STORE_IO) return std::unexpected(prepared.error());
-  if (!prepared) return refusal_of(event, prepared.error());
-  return Result<Result<Encrypted>>(std::in_place, Encrypted{*std::move(prepared)});
-}
-
-Result<Result<Encrypted>> ConfidentialImport::prepare(const Signer& signer, TimeMs ledger_time,
-                                                      const v1::Event& event) {
+Result<Result<Encrypted>> ConfidentialImport::prepare(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
+                                                      const boost::json::object& typed) {
   const bool is_review = concerns_review_text(event);
-  // A node cannot check the fields that are removed here.
+  // A node would report a malformed field before anything else, and cannot check the text that is removed here.
   if (auto fault = is_review || has_plaintext_price(event) ? shape_fault(event, signer.party) : std::nullopt)
     return Result<Result<Encrypted>>(std::in_place, std::unexpected(*std::move(fault)));
-  if (is_review) return prepare_review(signer, ledger_time, event);
-  auto encrypted = encrypt(signer.party, ledger_time, event);
-  if (!encrypted) return encrypted;
-  if (!*encrypted) return refusal_of(event, encrypted->error());
-  const Encrypted& result = **encrypted;
-  if (has_plaintext_price(result.event))
-    return fail(Reason::PROOF_INVALID, "node",
-                "the node denies that this network keeps prices confidential, which contradicts genesis.json, so the "
-                "price was not sent",
-                "Choose another node with --node.");
-  for (const auto& [commitment, seed] : result.seeds()) seeds_.add_seed(commitment, seed);
-  return encrypted;
+  const RemoteState proven([&](const std::string& key) { return proven_record(signer.party, key); });
+  const auto hide = [&](const StateReader& stated) -> Result<Encrypted> {
+    if (is_review) {
+      TRY_ASSIGN(auto hidden, reviews_.prepare(proven.reader(), ledger_time, signer, event));
+      return Encrypted{std::move(hidden)};
+    }
+    return prepare::encrypt({.state = stated,
+                             .ledger_time = ledger_time,
+                             .chain_id = chain_id_.view(),
+                             .party = signer.party,
+                             .open = [this](const v1::ConfidentialValue& value) { return open(value); },
+                             .proven = &proven.reader(),
+                             .saves_proofs = true},
+                            event, typed);
+  };
+  TRY_ASSIGN(auto hidden, completion_.read_stored(signer.party, hide));
+  if (hidden) {
+    for (const auto& [commitment, seed] : hidden->seeds()) seeds_.add_seed(commitment, seed);
+  } else {
+    Error& error = hidden.error();
+    if (error.reason == Reason::STORE_IO || error.reason == Reason::UNAVAILABLE ||
+        error.reason == Reason::PROOF_INVALID)
+      return std::unexpected(error);
+    // A node's refusal names the field by its whole path in the envelope.
+    error.field = "events[0]." + event_kind_named(event_name(event))->path + "." + error.field;
+  }
+  return Result<Result<Encrypted>>(std::in_place, std::move(hidden));
 }
 
 Result<void> ConfidentialImport::check_completed(const std::string& party, const v1::Event& completed,
                                                  const boost::json::object& typed) {
-  RemoteState records([&](const std::string& key) { return read_record(party, key, true); });
-  RemoteState stated([&](const std::string& key) { return read_record(party, key, false); });
-  return check_filled_fields(stated, records, completed, typed, [&](const auto& value) { return open(value); });
+  Signer signer;
+  signer.party = party;
+  if (!concerns_review_text(completed)) TRY(prepare(signer, {}, completed, typed));
+  return {};
 }
 
 bool ConfidentialImport::is_price_unknown(const std::string& party, const v1::Event& event) {
@@ -250,8 +203,7 @@ Result<std::vector<PartyEvent>> ConfidentialImport::follow_ups(Wallet& wallet, T
   if (!std::exchange(may_have_follow_ups_, false)) return events;
   TRY(add_viewing_keys(wallet, ledger_time, events));
   for (const std::string& id : std::exchange(published_, {})) {
-    TRY_ASSIGN(const auto stored,
-               read_record(completion_.reading_party(), ledger::key_of<v1::ReviewRecord>(id), false));
+    TRY_ASSIGN(const auto stored, proven_record(completion_.reading_party(), ledger::key_of<v1::ReviewRecord>(id)));
     if (v1::ReviewRecord review; stored && review.ParseFromString(*stored))
       std::ranges::move(reviews_.disclosures(review), std::back_inserter(events));
   }

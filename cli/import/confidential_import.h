@@ -63,8 +63,9 @@ class ConfidentialImport {
 
   /// Returns the event to sign, which has no plaintext price and no unpublished text. The inner error is a refusal of
   /// the event, with the reason that the rules give for plaintext. The outer error comes from the nodes or the disk, or
-  /// is PROOF_INVALID if a node denies that values are confidential.
-  Result<Result<prepare::Encrypted>> prepare(const Signer& signer, TimeMs ledger_time, const v1::Event& event);
+  /// from a node that contradicts the proofs. `typed` has the fields that the event's line states.
+  Result<Result<prepare::Encrypted>> prepare(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
+                                             const boost::json::object& typed = {{"usd", true}, {"importer", true}});
 
   /// Fails like prepare::check_filled_importer(), or with the errors of the nodes. Call it before prepare().
   Result<void> check_completed(const std::string& party, const v1::Event& completed, const boost::json::object& typed);
@@ -92,11 +93,8 @@ class ConfidentialImport {
   /// Returns the certificates that the event names, that have `party` as a side, and that have a value whose seed is
   /// unknown. Fails with the errors of the nodes.
   Result<std::vector<v1::CertificateRecord>> unopened_certificates(const std::string& party, const v1::Event& event);
-  /// Returns a record, after it has verified those that decide who can read a price or a text.
-  Result<std::optional<std::string>> read_record(const std::string& party, const std::string& key,
-                                                 bool proves_certificates);
-  Result<Result<prepare::Encrypted>> encrypt(const std::string& party, TimeMs ledger_time, const v1::Event& event);
-  Result<Result<prepare::Encrypted>> prepare_review(const Signer& signer, TimeMs ledger_time, const v1::Event& event);
+  /// Returns a record from a proof. It requests another proof only when the node states a different record.
+  Result<std::optional<std::string>> proven_record(const std::string& party, const std::string& key);
   Result<void> add_viewing_keys(Wallet& wallet, TimeMs ledger_time, std::vector<PartyEvent>& events);
 
   const ConfidentialOptions options_;

@@ -5,21 +5,22 @@
 #include <set>
 #include <vector>
 
+#include <iterator>
 #include "cli/home/access_key.h"
 #include "cli/local_console/node_relay.h"
 #include "cli/local_console/own_node.h"
 #include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/proven_records.h"
-#include "cli/nodes/record_pages.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/trader_messages.h"
 #include "cli/nodes/value_reader.h"
+#include "cli/signing/record_read_ahead.h"
+#include "cli/signing/records_concerned.h"
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/facts/opening.h"
 #include "node/facts/verdicts/certificate_ids.h"
-#include "node/ledger/genesis_state.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
 #include "node/prepare/encryption.h"
@@ -37,27 +38,19 @@ Result<std::optional<std::string>> visible_record(Result<std::optional<std::stri
   return value;
 }
 
-RemoteState state_of_node(NodeClient& node) {
-  return RemoteState([&node](const std::string& key) { return visible_record(node.value(key)); },
-                     [&node](const std::string& prefix) {
-                       auto records = node.values(prefix);
-                       return records ? std::optional(*std::move(records)) : std::nullopt;
-                     });
+RemoteState visible_state(RecordReadAhead& records) {
+  return RemoteState([&records](const std::string& key) { return visible_record(records.fetch(key)); },
+                     [&records](const std::string& prefix) { return records.list(prefix); });
 }
 
-/// Like RemoteState::read(), for a callback that reads two states.
-template <typename Use>
-Result<boost::json::object> read_both(RemoteState& first, RemoteState& second, const Use& use) {
-  const auto read_second = [&](const StateReader& one) -> Result<boost::json::object> {
-    TRY_ASSIGN(auto inner, second.read([&](const StateReader& other) { return use(one, other); }));
-    return inner;
+UpcomingIds ids_in(const prepare::CompletionRequest& request) {
+  std::vector<std::string> ids;
+  for (const prepare::TypedEvent& one : request.events)
+    if (one.event) std::ranges::move(records_concerned(*one.event), std::back_inserter(ids));
+  return [ids](const std::string& id) {
+    const auto first = std::ranges::find(ids, id);
+    return std::vector(first, std::ranges::next(first, kUpcomingIdsMax, ids.end()));
   };
-  TRY_ASSIGN(auto outer, first.read(read_second));
-  return outer;
-}
-
-bool is_confidential_state(const StateReader& state) {
-  return state.get(ledger::key_of<v1::NetworkRecord>()) && prepare::has_confidential_values(state);
 }
 
 bool is_named_trader(const ConsoleUser& user, const v1::CertificateRecord& certificate) {
@@ -66,25 +59,9 @@ bool is_named_trader(const ConsoleUser& user, const v1::CertificateRecord& certi
          (certificate.importer() == user.party && certificate.importer_trader() == user.holder);
 }
 
-prepare::TableLookup tables_at(const NodeAddress& node, std::int64_t timeout_ms = kAdvisoryQueryTimeoutMs) {
-  return make_table_lookup({.default_node = node.name, .nodes = {node}, .submit = {}, .chain_id = {}}, timeout_ms);
-}
-
-/// Warnings can do without the tables, but allocations and write-offs cannot, so they wait longer for them.
-prepare::TableLookup completion_tables_at(const NodeAddress& node, std::int64_t timeout_ms) {
-  return [advisory = tables_at(node), required = tables_at(node, timeout_ms)](const std::string& query) {
-    return query.starts_with("stock") || query.starts_with("supplements") || query.starts_with("write_offs")
-               ? required(query)
-               : advisory(query);
-  };
-}
-
-prepare::UsualLookup usual_figures_at(const std::optional<NodeAddress>& node) {
-  if (!node) return {};
-  return [lookup = make_usual_figures_lookup(tables_at(*node))](const std::string& exporter) {
-    return lookup(exporter).transform(
-        [](const auto& figures) { return prepare::Usual{figures.carat_cents, figures.weight_centicarats}; });
-  };
+ClientConfig with_default_node(ClientConfig config, const NodeAddress& node) {
+  config.default_node = node.name;
+  return config;
 }
 
 /// Has a node assess the completed events, and dry-run them if the request asks for that. Copies its results into
@@ -155,39 +132,40 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
   }
   return call_any_node(session.config, timeout_ms, [&](NodeClient& node) -> Result<boost::json::object> {
     TRY_ASSIGN(const auto status, node.status());
-    RemoteState records = state_of_node(node);
-    RemoteState proven([&](const std::string& key) {
+    RecordReadAhead records(node);
+    records.set_upcoming(ids_in(request));
+    const RemoteState proven([&](const std::string& key) {
       // The own node can open the value anyway, so it gains nothing by lying about a certificate's parties.
       if (own == node.address() && key.starts_with(ledger::key_of<v1::CertificateRecord>()))
-        return visible_record(node.value(key));
-      auto record = fetch_proven_record(session.config, genesis_, timeout_ms, key);
-      if (record) return visible_record(std::move(record->value));
-      if (status.final_height() > 0 || !is_before_first_block(session.config, timeout_ms))
-        return visible_record(std::unexpected(record.error()));
-      const StateChanges first = ledger::genesis_state(genesis_);
-      return visible_record(first.contains(key) ? std::optional(first.at(key)) : std::nullopt);
+        return visible_record(records.fetch(key));
+      // A node that has reported a block cannot make the genesis document count as current.
+      const auto fetch = status.final_height() > 0 ? fetch_proven_record : fetch_proven_or_founding;
+      const auto record = fetch(session.config, genesis_, timeout_ms, key);
+      return record ? record->value : visible_record(std::unexpected(record.error()));
     });
-    const auto answer = [&](const StateReader& state, const StateReader& verified) -> Result<boost::json::object> {
-      if (!is_confidential_state(state) || !is_confidential_state(verified))
-        return fail(Reason::UNAVAILABLE, node.address().grpc,
-                    "the node denies that this network keeps prices confidential, which contradicts genesis.json",
-                    "Choose another node with --node.");
-      const prepare::TableLookup lookup = completion_tables_at(node.address(), timeout_ms);
+    const auto answer = [&](const StateReader& state) -> Result<boost::json::object> {
+      // With this reason, the next node is tried.
+      if (const auto stated = prepare::check_states_confidentiality(state); !stated)
+        return fail(Reason::UNAVAILABLE, node.address().grpc, stated.error().message);
       prepare::CompletionContext context{
           .state = state,
           .status = status,
           .genesis_time = TimeMs{genesis_.genesis->genesis_time_ms()},
-          .lookups = {usual_figures_at(user.is_restricted() ? std::nullopt : own), lookup, lookup,
-                      record_lister(session.config, timeout_ms), status.final_height()},
+          .lookups = make_lookups(with_default_node(session.config, node.address()), timeout_ms, status.final_height()),
           .open = values.opener(),
-          .proven_state = &verified,
+          .proven_state = &proven.reader(),
           .messages = office_audience(session.config, timeout_ms).messages};
+      // Only the own node's tables have the prices.
+      context.lookups.usual = own && !user.is_restricted()
+                                  ? prepare::usual_in_tables(make_table_lookup(with_default_node(session.config, *own)))
+                                  : nullptr;
       if (user.is_restricted())
         context.may_open = [&](const v1::CertificateRecord& certificate) { return is_named_trader(user, certificate); };
       return prepare::complete_events(context, local);
     };
-    TRY_ASSIGN(auto response, read_both(records, proven, answer));
-    if (user.is_restricted()) TRY(add_verdicts(node.address(), status.participant(), timeout_ms, request, response));
+    TRY_ASSIGN(auto response, visible_state(records).read(answer));
+    if (response && user.is_restricted())
+      TRY(add_verdicts(node.address(), status.participant(), timeout_ms, request, *response));
     return response;
   });
 }
@@ -212,8 +190,10 @@ Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const 
   };
   std::optional<v1::CertificateRecord> certificate;
   if (is_correction || !typed.empty()) {
-    TRY_ASSIGN(certificate, call_any_node(session.config, selector_.nodes().timeout_ms,
-                                          [&](NodeClient& node) { return state_of_node(node).read(find); }));
+    TRY_ASSIGN(certificate, call_any_node(session.config, selector_.nodes().timeout_ms, [&](NodeClient& node) {
+                 RecordReadAhead records(node);
+                 return visible_state(records).read(find);
+               }));
   }
   if (certificate && (!user.is_restricted() || is_named_trader(user, *certificate))) {
     std::set<ValueAccess> accesses;

@@ -33,12 +33,8 @@ UsualFiguresLookup make_usual_figures_lookup(prepare::TableLookup lookup) {
 
 prepare::Lookups make_lookups(const ClientConfig& config, std::int64_t timeout_ms, std::uint64_t height) {
   const prepare::TableLookup advisory = make_table_lookup(config);
-  const auto usual = [lookup = make_usual_figures_lookup(advisory)](const std::string& exporter) {
-    return lookup(exporter).transform([](const tables::UsualFigures& figures) {
-      return prepare::Usual{figures.carat_cents, figures.weight_centicarats};
-    });
-  };
-  return {usual, advisory, make_table_lookup(config, timeout_ms), record_lister(config, timeout_ms), height};
+  return {prepare::usual_in_tables(advisory), advisory, make_table_lookup(config, timeout_ms),
+          record_lister(config, timeout_ms), height};
 }
 
 }  // namespace kimberlite::cli

@@ -5,6 +5,7 @@
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/parallel_calls.h"
 #include "kimberlite/v1/genesis.pb.h"
+#include "node/ledger/genesis_state.h"
 #include "proto/base/wall_clock.h"
 #include "proto/messages/strict.h"
 #include "proto/state/outside_signatures.h"
@@ -64,6 +65,27 @@ bool is_before_first_block(const ClientConfig& config, std::int64_t timeout_ms) 
     return *result ? kDefinite : 1;
   };
   return !try_nodes<bool>(config.nodes, {{NodePort::kGrpc, timeout_ms}, has_block, rank}).value_or(true);
+}
+
+std::optional<std::string> founding_record(const GenesisDocument& genesis, const std::string& key) {
+  const StateChanges records = ledger::genesis_state(genesis);
+  return records.contains(key) ? std::optional(records.at(key)) : std::nullopt;
+}
+
+Result<ProvenRecord> fetch_proven_or_founding(const ClientConfig& config, const GenesisDocument& genesis,
+                                              std::int64_t timeout_ms, const std::string& key) {
+  auto record = fetch_proven_record(config, genesis, timeout_ms, key);
+  if (record || record.error().field != "checkpoint") return record;
+  if (is_before_first_block(config, timeout_ms)) return ProvenRecord{founding_record(genesis, key), ""};
+  // The first block may have become final in the meantime.
+  return fetch_proven_record(config, genesis, timeout_ms, key);
+}
+
+RemoteState::Fetch proven_records(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms) {
+  return [&config, &genesis, timeout_ms](const std::string& key) -> Result<std::optional<std::string>> {
+    TRY_ASSIGN(auto record, fetch_proven_or_founding(config, genesis, timeout_ms, key));
+    return std::move(record.value);
+  };
 }
 
 RemoteState proven_state(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms) {

@@ -46,6 +46,16 @@ Result<void> fetch_proven_records(const ClientConfig& config, const GenesisDocum
 /// then, and the genesis document is the current state.
 bool is_before_first_block(const ClientConfig& config, std::int64_t timeout_ms);
 
+/// Returns the record as the genesis document defines it, or nullopt if it defines none.
+std::optional<std::string> founding_record(const GenesisDocument& genesis, const std::string& key);
+
+/// Like fetch_proven_record(). If all nodes that respond have no final block yet, it returns founding_record() with an
+/// empty proof.
+Result<ProvenRecord> fetch_proven_or_founding(const ClientConfig& config, const GenesisDocument& genesis,
+                                              std::int64_t timeout_ms, const std::string& key);
+/// Returns a source of the values from fetch_proven_or_founding(). REQUIRES: `config` and `genesis` outlive it.
+RemoteState::Fetch proven_records(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms);
+
 /// Returns a state that reads each record with fetch_proven_record(). REQUIRES: `config` and `genesis` outlive it.
 RemoteState proven_state(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms);
 

@@ -1,27 +1,16 @@
 #include "cli/nodes/remote_state.h"
 
-#include <algorithm>
 #include <utility>
 
+#include "cli/nodes/any_node.h"
 #include "proto/text/record_json.h"
 
 namespace kimberlite::cli {
-namespace {
-
-/// Returns true for the kinds of record whose keys end with a certificate's number.
-bool is_numbered_key(std::string_view key) {
-  return key.starts_with("certificate/") || key.starts_with("incident/") || key.starts_with("recordings/") ||
-         key.starts_with("export-note/") || key.starts_with("notes/");
-}
-
-}  // namespace
 
 std::optional<std::string> RemoteState::Records::get(std::string_view key) const {
   if (const auto changed = changes_.find(key); changed != changes_.end()) return changed->second;
   if (const auto known = cache_.find(key); known != cache_.end()) return known->second;
   const std::string name(key);
-  if (list_ && series_ == Series::kPrefetched && is_numbered_key(name)) prefetch_series(name);
-  if (const auto known = cache_.find(key); known != cache_.end()) return known->second;
   auto value = fetch_(name);
   if (!value && value.error().reason == Reason::NOT_A_PARTICIPANT)
     throw FetchDenied{{value.error()}, {.is_denied = true}};
@@ -46,25 +35,6 @@ std::optional<StateChanges> RemoteState::Records::with_prefix(std::string_view p
   return found;
 }
 
-void RemoteState::Records::prefetch_series(const std::string& key) const {
-  const std::string series = key.substr(0, key.size() - std::min(key.size(), kSeriesDigits));
-  if (single_fetches_.size() >= kCachedRecordsMax) single_fetches_.clear();
-  if (++single_fetches_[series] <= kSingleFetchesMax) return;
-  single_fetches_.erase(series);
-  auto records = list_(series);
-  if (!records) return;
-  constexpr std::size_t kNumbers = 1'000;
-  if (cache_.size() + kNumbers > kCachedRecordsMax) cache_.clear();
-  for (std::size_t number = 0; number < kNumbers; ++number) {
-    const std::string name = series + std::to_string(kNumbers + number).substr(1);
-    const auto found = records->find(name);
-    if (found == records->end())
-      cache_.insert_or_assign(name, std::nullopt);
-    else if (parse_state_value(name, found->second))
-      cache_.insert_or_assign(name, std::move(found->second));
-  }
-}
-
 void RemoteState::apply(const StateChanges& changes) {
   for (const auto& [key, value] : changes) {
     records_.changes_.insert_or_assign(key, value);
@@ -77,6 +47,24 @@ void RemoteState::invalidate(std::string_view prefix) {
   auto& known = records_.cache_;
   for (auto record = known.lower_bound(prefix); record != known.end() && record->first.starts_with(prefix);)
     record = known.erase(record);
+}
+
+std::optional<StateChanges> listed(Result<StateChanges> records) {
+  return records ? std::optional(*std::move(records)) : std::nullopt;
+}
+
+RemoteState state_of_node(NodeClient& node) {
+  return RemoteState([&node](const std::string& key) { return node.value(key); },
+                     [&node](const std::string& prefix) { return listed(node.values(prefix)); });
+}
+
+RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms) {
+  const auto fetch = [&config, timeout_ms](const std::string& key) {
+    return call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.value(key); });
+  };
+  return RemoteState(fetch, [&config, timeout_ms](const std::string& prefix) {
+    return listed(call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.values(prefix); }));
+  });
 }
 
 }  // namespace kimberlite::cli

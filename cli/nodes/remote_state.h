@@ -1,7 +1,5 @@
 // A StateReader that fetches records from nodes on demand and caches them, so that the ledger's rules and the helpers
-// in node/prepare/ can run on the client. Certificates tend to be read in consecutive order. After several reads from
-// one block of 1,000 numbers (a series), it prefetches the whole series. The same holds for the incidents and
-// recordings of those numbers. Not thread-safe.
+// in node/prepare/ can run on the client. Not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -21,10 +19,9 @@ namespace kimberlite::cli {
 
 /// Maximum number of cached records. The cache is cleared when it is full.
 inline constexpr std::size_t kCachedRecordsMax = 20'000;
-/// A series is the set of certificate numbers that differ only in this many final digits.
-inline constexpr std::size_t kSeriesDigits = 3;
-/// Number of certificates of one series that are fetched individually before the whole series is prefetched.
-inline constexpr std::size_t kSingleFetchesMax = 16;
+
+class NodeClient;
+struct ClientConfig;
 
 class RemoteState {
  public:
@@ -33,11 +30,10 @@ class RemoteState {
   /// Fetches all records whose keys start with `prefix`. Returns nullopt on failure.
   using List = std::function<std::optional<StateChanges>(const std::string& prefix)>;
 
-  enum class Series : std::uint8_t { kPrefetched, kNotPrefetched };
+  enum class Series : std::uint8_t { kNotPrefetched };
 
-  /// If `list` is empty, every record is fetched individually, and the state has no lister().
-  explicit RemoteState(Fetch fetch, List list = {}, Series series = Series::kPrefetched)
-      : records_(std::move(fetch), std::move(list), series) {}
+  /// If `list` is empty, the state has no lister().
+  explicit RemoteState(Fetch fetch, List list = {}, Series = {}) : records_(std::move(fetch), std::move(list)) {}
 
   /// Calls the callback `read(const StateReader&)` and returns its result. If a fetch fails, aborts the callback and
   /// returns the error, so that an offline node is not mistaken for a missing record. Fails with MALFORMED if a fetched
@@ -50,6 +46,9 @@ class RemoteState {
       return std::unexpected(missing.error);
     }
   }
+
+  /// Returns the records for a callback of another state's read(), which then also reports the failures of this one.
+  [[nodiscard]] const StateReader& reader() const { return records_; }
 
   /// Applies local changes, which from then on take precedence over the nodes' records.
   void apply(const StateChanges& changes);
@@ -66,26 +65,29 @@ class RemoteState {
 
   class Records : public StateReader, public StateLister {
    public:
-    Records(Fetch fetch, List list, Series series)
-        : fetch_(std::move(fetch)), list_(std::move(list)), series_(series) {}
+    Records(Fetch fetch, List list) : fetch_(std::move(fetch)), list_(std::move(list)) {}
     [[nodiscard]] std::optional<std::string> get(std::string_view key) const override;
     [[nodiscard]] const StateLister* lister() const override { return list_ ? this : nullptr; }
     [[nodiscard]] std::optional<StateChanges> with_prefix(std::string_view prefix) const override;
 
    private:
     friend class RemoteState;
-    void prefetch_series(const std::string& key) const;
 
     Fetch fetch_;
     List list_;
-    Series series_;
     StateChanges changes_;
     mutable std::map<std::string, std::optional<std::string>, std::less<>> cache_;
     mutable std::map<std::string, std::optional<StateChanges>, std::less<>> lists_;  ///< by kind of record
-    mutable std::map<std::string, std::size_t> single_fetches_;  ///< number of individual fetches, by series
   };
 
   Records records_;
 };
+
+/// Converts the result of a listing to that of a RemoteState::List.
+std::optional<StateChanges> listed(Result<StateChanges> records);
+/// Returns the records of one node. REQUIRES: `node` outlives the result.
+RemoteState state_of_node(NodeClient& node);
+/// Returns a state that fetches each record from the first node that responds. REQUIRES: `config` outlives it.
+RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms);
 
 }  // namespace kimberlite::cli

@@ -9,6 +9,7 @@
 #include "cli/nodes/call_error.h"
 #include "cli/nodes/connection.h"
 #include "cli/nodes/failover.h"
+#include "cli/nodes/remote_state.h"
 #include "proto/base/printable.h"
 #include "proto/base/stale_node.h"
 
@@ -340,8 +341,7 @@ Result<RecordBatch> Submitter::record_batch(std::span<const std::string> keys, s
 }
 
 std::optional<StateChanges> Submitter::records(const std::string& prefix, std::string_view party) {
-  auto records = read(party, [&](NodeClient& node) { return list_in_batches(node, prefix); });
-  return records ? std::optional(*std::move(records)) : std::nullopt;
+  return listed(read(party, [&](NodeClient& node) { return list_in_batches(node, prefix); }));
 }
 
 }  // namespace kimberlite::cli

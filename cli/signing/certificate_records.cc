@@ -80,17 +80,6 @@ RemoteState genesis_records(const GenesisDocument& genesis) {
   return state;
 }
 
-RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms) {
-  const auto fetch = [&config, timeout_ms](const std::string& key) {
-    return call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.value(key); });
-  };
-  const auto list = [&config, timeout_ms](const std::string& prefix) {
-    auto records = call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.values(prefix); });
-    return records ? std::optional(*std::move(records)) : std::nullopt;
-  };
-  return RemoteState(fetch, list, RemoteState::Series::kNotPrefetched);
-}
-
 const v1::CertificateRecord* obvious_record(const std::vector<v1::CertificateRecord>& records) {
   if (records.empty()) return nullptr;
   if (records.size() == 1 || !is_recorded_id(records.front().number())) return &records.front();

@@ -23,9 +23,6 @@ std::vector<v1::CertificateRecord> certificates_named(const StateReader& state, 
 /// any other text unchanged, and also if no node responds.
 std::string padded_if_recorded(const ClientConfig& config, std::int64_t timeout_ms, const std::string& typed);
 
-/// Returns a reader that fetches each record from the first node that responds. REQUIRES: `config` outlives it.
-RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms);
-
 /// Returns a reader of the records that the genesis document defines.
 RemoteState genesis_records(const GenesisDocument& genesis);
 

@@ -1,7 +1,6 @@
 #include "cli/signing/dry_run_ledger.h"
 
 #include <algorithm>
-#include <span>
 #include <utility>
 
 #include "kimberlite/v1/genesis.pb.h"
@@ -26,14 +25,9 @@ Result<std::optional<std::string>> fetch_for_dry_run(RecordReadAhead& records, c
 }  // namespace
 
 DryRunLedger::DryRunLedger(NodeClient& node, const GenesisDocument& genesis, const v1::GetStatusResponse& status)
-    : read_ahead_([&node](std::span<const std::string> keys) { return read_record_batch(node, keys); },
-                  [&node](const std::string& prefix) {
-                    auto records = list_in_batches(node, prefix);
-                    return records ? std::optional(*std::move(records)) : std::nullopt;
-                  }),
+    : read_ahead_(node),
       state_([this](const std::string& key) { return fetch_for_dry_run(read_ahead_, key); },
-             [this](const std::string& prefix) { return read_ahead_.list(prefix); },
-             RemoteState::Series::kNotPrefetched),
+             [this](const std::string& prefix) { return read_ahead_.list(prefix); }),
       chain_id_(genesis.chain_id),
       genesis_time_(genesis.genesis->genesis_time_ms()),
       node_name_(node.address().name),

@@ -12,6 +12,10 @@ constexpr std::size_t kBlockDigits = 2;
 
 }  // namespace
 
+RecordReadAhead::RecordReadAhead(NodeClient& node)
+    : fetch_([&node](std::span<const std::string> keys) { return read_record_batch(node, keys); }),
+      list_([&node](const std::string& prefix) { return listed(list_in_batches(node, prefix)); }) {}
+
 Result<std::optional<std::string>> RecordReadAhead::fetch(const std::string& key) {
   const auto* const prefix =
       std::ranges::find_if(kNumberedKeyPrefixes, [&](std::string_view each) { return key.starts_with(each); });

@@ -35,6 +35,8 @@ class RecordReadAhead {
 
   /// `list` is not used for reading ahead once it has failed, as it does for a trader.
   RecordReadAhead(FetchBatch fetch, RemoteState::List list) : fetch_(std::move(fetch)), list_(std::move(list)) {}
+  /// Reads from one node. REQUIRES: `node` outlives this object.
+  explicit RecordReadAhead(NodeClient& node);
 
   /// `upcoming` may be empty.
   void set_upcoming(UpcomingIds upcoming) { upcoming_ = std::move(upcoming); }

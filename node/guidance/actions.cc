@@ -3,13 +3,11 @@
 #include <google/protobuf/message.h>
 
 #include <algorithm>
-#include <expected>
 #include <iterator>
 #include <memory>
 #include <optional>
 #include <utility>
 
-#include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "node/facts/rules_view.h"
@@ -18,11 +16,11 @@
 #include "node/ledger/state_key.h"
 #include "node/prepare/completion.h"
 #include "node/prepare/corrections/review.h"
+#include "node/prepare/dry_run.h"
 #include "node/prepare/empty_field.h"
 #include "node/prepare/encryption.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/prices.h"
-#include "proto/messages/envelope.h"
 #include "proto/messages/event.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_json.h"
@@ -104,12 +102,9 @@ class ActionFinder {
   }
 
  private:
-  [[nodiscard]] std::expected<ledger::Applied, ledger::Refusal> dry_run(const v1::Event& event) const {
-    auto envelope = std::make_unique<v1::Envelope>();
-    envelope->set_participant(signer_.party());
-    envelope->set_not_after_ms(now_.value);
-    *envelope->add_events() = event;
-    return ledger::apply_envelope(state_, place_, OpenedEnvelope(std::string(), Digest{}, key_, std::move(envelope)));
+  [[nodiscard]] Result<StateChanges> dry_run(const v1::Event& event) const {
+    return prepare::dry_run_unsigned(
+        state_, {.party = signer_.party(), .key = key_, .block = place_, .chain_id = "", .checks_shape = false}, event);
   }
 
   [[nodiscard]] bool could_be_accepted(const EventContent& event, const json::object& in_key) const {

@@ -60,13 +60,11 @@ Result<v1::CorrectionRecord> try_correction(const StateReader& state, const ledg
   const v1::Event event = prepare::complete(state, now, {}, begun, typed).event;
   const auto public_key = PublicKey::from_bytes(key.public_key());
   if (!public_key) return fail(Reason::UNKNOWN_KEY, "key", "the key is not on the ledger");
-  TRY_ASSIGN(const auto envelope,
-             prepare::unsigned_envelope(std::string(Digest::kSize, '\1'), key.party(), *public_key, now, event));
-  const auto applied = ledger::apply_envelope(state, block, *envelope);
+  const auto applied = prepare::dry_run_unsigned(state, {key.party(), *public_key, block}, event);
   if (!applied) return fail(applied.error().reason, json_field_path(applied.error().field), applied.error().message);
-  const facts::StateView after = facts::state_with(state, applied->changes);
+  const facts::StateView after = facts::state_with(state, *applied);
   return prepare::CorrectionReader{after, after, now}
-      .result_of(event, envelope->id().view())
+      .result_of(event, Digest{}.view())
       .value_or(v1::CorrectionRecord());
 }
 

@@ -7,15 +7,19 @@
 #include <vector>
 
 #include "kimberlite/v1/corrections.pb.h"
+#include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/facts/rules_view.h"
+#include "node/facts/state_view.h"
 #include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/corrections/restatement.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/confidentiality.h"
+#include "node/ledger/state_key.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "node/prepare/corrections/defaults.h"
+#include "node/prepare/corrections/filled_price.h"
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
 #include "proto/messages/strict.h"
@@ -96,8 +100,8 @@ class ValueChooser {
     if (receipt_ != nullptr &&
         (!has_prices_ || receipt_->cancel() || received_cents() == stated_cents(*event_.message)))
       return ChosenValue();
-    const bool is_older_amendment = is<v1::CertificateCorrect>() || is<v1::CertificateAmendRecord>();
-    if (amendment_ != nullptr || (is_older_amendment && rules_.has(RulesFeature::kCorrections))) return for_amendment();
+    const bool is_older = is<v1::CertificateCorrect>() || is<v1::CertificateAmendRecord>();
+    if (amendment_ != nullptr || (is_older && rules_.has(RulesFeature::kCorrections))) return for_amendment();
     if (!has_prices_ && certificate_.has_declared_value() && !context_.open(declared())) return refuse_unopened();
     TRY_ASSIGN(const std::vector<std::int64_t> amounts, amounts_to_encrypt(*event_.message));
     if (receipt_ != nullptr && !receipt_->supplement().empty()) return seal(amounts, new_value_seed());
@@ -252,6 +256,65 @@ Result<std::string> dropped_price(const EncryptionContext& context, const v1::Ev
   return field;
 }
 
+std::unexpected<Error> refuse_denial() {
+  return fail(Reason::PROOF_INVALID, "node",
+              "the node denies that this network keeps prices confidential, which contradicts genesis.json, so the "
+              "price was not sent",
+              "Choose another node with --node.");
+}
+
+/// Fails if the event opens a motion whose own event has a price, which every node would read.
+Result<void> check_proposed_event(const v1::Event& event) {
+  v1::MotionOpen motion;
+  v1::Event proposed;
+  if (!event.other().UnpackTo(&motion) || !proposed.ParseFromString(motion.event()) || !has_plaintext_price(proposed))
+    return {};
+  return fail(Reason::VALUE_NOT_ENCRYPTED, "event",
+              "this network keeps prices confidential, but the proposed event has one", "Remove the price.");
+}
+
+/// Returns true for the amendments that keep the declared value only if the rules version has corrections.
+bool is_older_amendment(const v1::Event& event) {
+  return event.has_certificate_correct() || event.other().Is<v1::CertificateAmendRecord>();
+}
+
+/// Returns a state in which the records that decide who can read the event's price come from proofs.
+facts::StateView state_for_recipients(const EncryptionContext& context, const v1::Event& event,
+                                      bool proves_certificates) {
+  return facts::StateView([&context, &event, proves_certificates](std::string_view key) {
+    const bool decides = key.starts_with(ledger::key_of<v1::ViewingKeyRecord>()) ||
+                         key.starts_with(ledger::key_of<v1::ParticipantRecord>()) ||
+                         (proves_certificates && key.starts_with(ledger::key_of<v1::CertificateRecord>())) ||
+                         (is_older_amendment(event) && key == ledger::key_of<v1::NetworkRecord>());
+    if (!decides || context.proven == nullptr) return context.state.get(key);
+    std::optional<std::string> proven = context.proven->get(key);
+    if (!proven && context.unsent != nullptr && context.unsent->contains(key))
+      proven = context.unsent->find(key)->second;
+    return proven;
+  });
+}
+
+/// Returns the result of encrypt_prices() from an unproven certificate, or nullopt if that result needs a proof.
+std::optional<Result<Encrypted>> encrypt_without_proof(const EncryptionContext& context, const v1::Event& event) {
+  // An amendment can encrypt the declared value's own seed for another importer, and a new certificate reads none.
+  if (is_older_amendment(event) || event.other().Is<v1::CorrectCertificate>() || event.has_certificate_issue() ||
+      event.other().Is<v1::CertificateRecordPrinted>())
+    return std::nullopt;
+  std::string opened_seed;
+  const ValueOpener open = [&](const v1::ConfidentialValue& value) {
+    std::optional<OpenedValue> opened = context.open(value);
+    if (opened) opened_seed = opened->seed;
+    return opened;
+  };
+  auto encrypted = encrypt_prices(
+      {state_for_recipients(context, event, false), context.ledger_time, context.chain_id, context.party, open}, event);
+  const bool is_new =
+      encrypted && (!encrypted->first_seed.empty() || (!encrypted->seed.empty() && encrypted->seed != opened_seed));
+  // A client's cache may predate a certificate that another client has just issued.
+  if (is_new || (!encrypted && encrypted.error().reason == Reason::UNKNOWN_CERTIFICATE)) return std::nullopt;
+  return encrypted;
+}
+
 }  // namespace
 
 std::map<std::string, std::string> Encrypted::seeds() const {
@@ -263,9 +326,40 @@ std::map<std::string, std::string> Encrypted::seeds() const {
   return all;
 }
 
+bool has_plaintext_price(const v1::Event& event) {
+  const auto content = open_event(event);
+  return content && !find_plaintext_price(*content->kind, *content->message).empty();
+}
+
 bool has_confidential_values(const StateReader& state) {
   const auto network = ledger::Transaction(state).find<v1::NetworkRecord>();
   return network && ledger::has_confidential_values(*network);
+}
+
+Result<void> check_states_confidentiality(const StateReader& stated) {
+  // With an older rules version, a participant that has merged into another one would receive the price.
+  if (has_confidential_values(stated) && facts::is_in_force(stated, RulesFeature::kMergers)) return {};
+  return refuse_denial();
+}
+
+Result<Encrypted> encrypt(const EncryptionContext& context, const v1::Event& completed,
+                          const boost::json::object& typed) {
+  TRY(check_proposed_event(completed));
+  TRY_ASSIGN(const EventContent content, open_event(completed));
+  if (content.kind->price_fields.empty()) return Encrypted{completed};
+  TRY(check_states_confidentiality(context.state));
+  const facts::StateView state = state_for_recipients(context, completed, true);
+  TRY(check_filled_importer(state, completed, typed));
+  if (context.proven != nullptr)
+    TRY(check_filled_price(context.state, *context.proven, completed, typed, context.open));
+  auto unproven = context.saves_proofs ? encrypt_without_proof(context, completed) : std::nullopt;
+  TRY_ASSIGN(Encrypted encrypted,
+             unproven ? *std::move(unproven)
+                      : encrypt_prices({state, context.ledger_time, context.chain_id, context.party, context.open},
+                                       completed));
+  // A cache can expire between two reads, so the node may have changed its statement since the first check.
+  if (has_plaintext_price(encrypted.event)) return refuse_denial();
+  return encrypted;
 }
 
 Result<Encrypted> encrypt_prices(const EncryptionContext& context, const v1::Event& event) {

@@ -14,38 +14,26 @@
 #include "node/tables/query_result.h"
 #include "node/tables/row_filter.h"
 #include "node/tables/rows.h"
-#include "node/tables/typical_figures.h"
 
 namespace kimberlite::api {
 namespace {
 
-/// Returns the rows that the reader may see, or nullopt if the query fails or the reader may not make it.
-std::optional<tables::QueryResult> read_tables(const HttpBackend& backend, const access::Reader& reader,
-                                               const tables::Query& query, TableWait wait) {
-  wait.height = query.wait_for;
-  const auto source = open_tables(backend, reader, wait);
-  auto rows = source ? tables::open_rows_as(*source->database, reader, query) : std::unexpected(source.error());
-  auto result = rows ? rows->page() : std::unexpected(rows.error());
-  if (!result) {
-    table_error(backend, result.error());
-    return std::nullopt;
-  }
-  result->stale_reason = source->stale_reason;
-  return *std::move(result);
-}
-
-/// Returns the exporter's typical price per carat and shipment weight, which are used to warn about unusual values.
-/// Returns nullopt if the tables are unavailable, or if the reader lacks the full read access that prices require. A
-/// confidential price is 0 unless the reader may open all of the node's values.
-std::optional<prepare::Usual> load_usual_figures(const HttpBackend& backend, const access::Reader& reader,
-                                                 const std::string& exporter, const TableWait& wait) {
-  if (reader.scope != access::AccessScope::kEverything) return std::nullopt;
-  const access::Reader unfiltered{.scope = access::AccessScope::kEverything,
-                                  .is_local = access::may_open_values(reader)};
-  return read_tables(backend, unfiltered, tables::usual_query(exporter), wait).transform([](const auto& result) {
-    const tables::UsualFigures figures = tables::usual_figures(result);
-    return prepare::Usual{figures.carat_cents, figures.weight_centicarats};
-  });
+/// Returns a lookup of the rows that the reader may see. It refers to `backend`.
+prepare::TableLookup tables_for(const HttpBackend& backend, const access::Reader& reader, TableWait wait) {
+  return [&backend, reader, wait](const std::string& target) mutable -> std::optional<prepare::TableResponse> {
+    const auto query = tables::parse_query(target);
+    if (!query) return std::nullopt;
+    wait.height = query->wait_for;
+    const auto source = open_tables(backend, reader, wait);
+    auto rows = source ? tables::open_rows_as(*source->database, reader, *query) : std::unexpected(source.error());
+    auto result = rows ? rows->page() : std::unexpected(rows.error());
+    if (!result) {
+      table_error(backend, result.error());
+      return std::nullopt;
+    }
+    result->stale_reason = source->stale_reason;
+    return prepare::TableResponse{tables::to_json(*result), !result->stale_reason.empty()};
+  };
 }
 
 /// Returns the context that limits a completion to what the reader may learn. It refers to all its arguments.
@@ -57,16 +45,11 @@ prepare::CompletionContext completion_context(const HttpBackend& backend, const 
   context.host_party = status.participant();
   context.messages = audience_of(backend, snapshot, reader).messages;
   const TableWait wait;  // All queries of one request share its deadline.
-  context.lookups.usual = [&, wait](const std::string& code) {
-    return load_usual_figures(backend, reader, code, wait);
-  };
-  context.lookups.tables = [&, wait](const std::string& target) {
-    const auto query = tables::parse_query(target);
-    const auto result = query ? read_tables(backend, reader, *query, wait) : std::nullopt;
-    return result.transform([](const tables::QueryResult& rows) {
-      return prepare::TableResponse{tables::to_json(rows), !rows.stale_reason.empty()};
-    });
-  };
+  // Prices require full read access. A confidential one is 0 unless the reader may open all of the node's values.
+  if (reader.scope == access::AccessScope::kEverything)
+    context.lookups.usual = prepare::usual_in_tables(
+        tables_for(backend, {.scope = reader.scope, .is_local = access::may_open_values(reader)}, wait));
+  context.lookups.tables = tables_for(backend, reader, wait);
   context.lookups.stock = context.lookups.tables;
   // With a redaction, the assessment cannot tell an absent record from a hidden one, and searches less.
   if (reader.scope != access::AccessScope::kEverything)

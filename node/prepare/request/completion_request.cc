@@ -15,7 +15,6 @@
 #include "node/prepare/advice.h"
 #include "node/prepare/corrections/blocking_reexports.h"
 #include "node/prepare/corrections/defaults.h"
-#include "node/prepare/corrections/filled_price.h"
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/dry_run.h"
 #include "node/prepare/empty_field.h"
@@ -89,11 +88,7 @@ const PrintedRow* printed_row_in(const TypedEvent& one) {
 }
 
 bool states_a_price(const TypedEvent& one) {
-  const auto has_price = [](const Result<v1::Event>& event) {
-    if (!event) return false;
-    const auto content = open_event(*event);
-    return content && !find_plaintext_price(*content->kind, *content->message).empty();
-  };
+  const auto has_price = [](const Result<v1::Event>& event) { return event && has_plaintext_price(*event); };
   const PrintedRow* printed = printed_row_in(one);
   if (one.row && one.row->facts.stated) {
     const v1::CertificateRecord& stated = *one.row->facts.stated;
@@ -281,7 +276,7 @@ class RequestCompleter {
     if (review.allocation) entry["allocation"] = to_json(*review.allocation);
     add_to_json(review.advice, entry);
 
-    const Result<v1::Event> to_sign = is_confidential_ ? encrypt(review.event, one.typed, entry) : review.event;
+    const Result<v1::Event> to_sign = is_confidential_ ? encrypt_into(review.event, one.typed, entry) : review.event;
     if (review.repeated || (one.row && repeats_correction(revealed_, review.event))) {
       entry["on_ledger"] = true;
       if (review.repeated) entry["correction"] = review_to_json(*review.repeated);
@@ -366,14 +361,6 @@ class RequestCompleter {
     return is_confidential_ ? RevealedState(visible, opener_for(std::string(key))).get(key) : visible.get(key);
   }
 
-  [[nodiscard]] std::optional<std::string> record_for_encryption(std::string_view key) const {
-    if (context_.proven_state == nullptr) return redacted(key, pending_record(key));
-    std::optional<std::string> proven = context_.proven_state->get(key);
-    const auto change = changes_.find(key);
-    if (!proven && change != changes_.end()) return change->second;
-    return proven;
-  }
-
   /// Returns true if the sender may open a value of the certificate at the state key `key`. The filter sees the
   /// certificate as it is on the ledger, because a dry run can change its traders, or copy a value into a new one.
   [[nodiscard]] bool may_open(const std::string& key, const v1::ConfidentialValue& value) const {
@@ -400,32 +387,23 @@ class RequestCompleter {
         !ledger::is_member_at(ledger::Transaction(pending_), party_, now_))
       return std::nullopt;
     const auto key = PublicKey::from_bytes(signer_.public_key());
-    if (!key) return std::nullopt;
-    const TimeMs time = context_.status.block.time_ms;
-    const auto envelope =
-        unsigned_envelope(context_.status.chain_id, party_, *key, ledger::ledger_time(pending_, time), event);
-    const auto change = envelope ? validator_change_by(pending_, time, **envelope) : std::nullopt;
+    const auto change =
+        key ? validator_change_by(pending_, {party_, *key, context_.status.block, context_.status.chain_id}, event)
+            : std::nullopt;
     return change ? quorum_warning(*change, context_.status.offline) : std::nullopt;
   }
 
-  /// Returns the event to sign, and writes the keys for confidential values into `entry`. Fails like encrypt_prices().
-  Result<v1::Event> encrypt(const v1::Event& completed, const json::object& typed, json::object& entry) {
+  /// Returns the event to sign, and writes the keys for confidential values into `entry`. Fails like encrypt().
+  Result<v1::Event> encrypt_into(const v1::Event& completed, const json::object& typed, json::object& entry) {
     TRY_ASSIGN(const EventContent content, open_event(completed));
     const EventKind& kind = *content.kind;
-    if (kind.price_fields.empty()) return completed;
+    auto encrypted = encrypt({visible_, now_, context_.status.chain_id, party_,
+                              opener_for(required_record_key(content)), context_.proven_state, &changes_},
+                             completed, typed);
+    if (encrypted && kind.price_fields.empty()) return completed;
     json::object plaintext = entry.at("event").get_object();
     plaintext.erase("encrypted_value");
     entry["plaintext"] = std::move(plaintext);
-
-    const facts::StateView state([this](std::string_view key) { return record_for_encryption(key); });
-    Result<Encrypted> encrypted = [&]() -> Result<Encrypted> {
-      TRY(check_filled_importer(state, completed, typed));
-      if (context_.proven_state != nullptr)
-        TRY(check_filled_price(pending_, *context_.proven_state, completed, typed,
-                               opener_for(required_record_key(content))));
-      return encrypt_prices({state, now_, context_.status.chain_id, party_, opener_for(required_record_key(content))},
-                            completed);
-    }();
     if (!encrypted) {
       entry["event"] = event_to_json(event_without_prices(content));
       return fail(encrypted.error().reason, typed_path(kind, encrypted.error().field), encrypted.error().message);
@@ -441,20 +419,18 @@ class RequestCompleter {
   /// Applies the event in an envelope of its own, as if `key` had signed it. Fails with the refusal. With
   /// `discards_changes`, later events do not see its effects.
   Result<void> apply(const v1::Event& event, const PublicKey& key, bool discards_changes) {
-    const auto envelope = unsigned_envelope(context_.status.chain_id, signer_.party(), key,
-                                            ledger::ledger_time(pending_, context_.status.block.time_ms), event);
-    if (!envelope)
-      return fail(envelope.error().reason, json_field_path(envelope.error().field), envelope.error().message);
-    const OpenedEnvelope& opened = **envelope;
-    auto applied = dry_run(pending_, context_.status.block, context_.genesis_time, opened);
-    if (!applied) {
-      const ledger::Refusal refusal =
-          context_.redact_refusal ? context_.redact_refusal(pending_, opened, applied.error()) : applied.error();
-      return fail(refusal.reason, json_field_path(refusal.field), refusal.message);
-    }
+    auto applied = dry_run_unsigned(pending_,
+                                    {.party = signer_.party(),
+                                     .key = key,
+                                     .block = context_.status.block,
+                                     .chain_id = context_.status.chain_id,
+                                     .genesis_time = context_.genesis_time,
+                                     .redact = context_.redact_refusal},
+                                    event);
+    if (!applied) return fail(applied.error().reason, json_field_path(applied.error().field), applied.error().message);
     if (discards_changes) return {};
-    preparer_.allocator().note_changes(applied->changes);
-    for (auto& [name, value] : applied->changes) changes_.insert_or_assign(name, std::move(value));
+    preparer_.allocator().note_changes(*applied);
+    for (auto& [name, value] : *applied) changes_.insert_or_assign(name, std::move(value));
     return {};
   }
 

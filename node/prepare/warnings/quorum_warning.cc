@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "node/facts/state_view.h"
-#include "node/ledger/rules.h"
 #include "node/ledger/voting_set.h"
 
 namespace kimberlite::prepare {
@@ -20,12 +19,19 @@ ValidatorSet with_replaced_key(const ValidatorSet& validators, const Validator& 
 
 std::optional<ValidatorChange> validator_change_by(const StateReader& state, TimeMs ledger_time,
                                                    const OpenedEnvelope& envelope) {
+  const v1::Envelope& payload = envelope.envelope();
+  return validator_change_by(state, {payload.participant(), envelope.key(), {ledger_time, {}}, payload.chain_id()},
+                             payload.events(0));
+}
+
+std::optional<ValidatorChange> validator_change_by(const StateReader& state, DryRun run, const v1::Event& event) {
   const ledger::VotingSet before = ledger::voting_set(state);
   // Take the epoch from the state. The rules assert that the block's epoch matches the state's, and the epoch in a
   // node's status may be out of date.
-  const auto applied = ledger::apply_envelope(state, {.time_ms = ledger_time, .epoch = before.epoch}, envelope);
-  if (!applied) return std::nullopt;
-  const ledger::VotingSet after = ledger::voting_set(facts::state_with(state, applied->changes));
+  run.block.epoch = before.epoch;
+  const auto changes = dry_run_unsigned(state, run, event);
+  if (!changes) return std::nullopt;
+  const ledger::VotingSet after = ledger::voting_set(facts::state_with(state, *changes));
   ValidatorChange change{.before = before.validators, .after = after.validators};
   for (const ledger::Candidate& candidate : after.candidates)
     if (std::ranges::find(before.candidates, candidate) == before.candidates.end())

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "kimberlite/v1/event.pb.h"
+#include "node/prepare/dry_run.h"
 #include "node/prepare/warnings/warnings.h"
 #include "proto/base/types.h"
 #include "proto/messages/envelope.h"
@@ -28,6 +30,7 @@ ValidatorSet with_replaced_key(const ValidatorSet& validators, const Validator& 
 /// were replaced at once. REQUIRES: the genesis state is applied.
 std::optional<ValidatorChange> validator_change_by(const StateReader& state, TimeMs ledger_time,
                                                    const OpenedEnvelope& envelope);
+std::optional<ValidatorChange> validator_change_by(const StateReader& state, DryRun run, const v1::Event& event);
 
 /// Returns a warning if fewer than a quorum of the new validators would be online. `offline_now` has the codes of the
 /// validators that are offline. A validator with a new key is offline until its node runs with that key.

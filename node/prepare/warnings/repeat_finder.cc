@@ -118,6 +118,20 @@ EventWarning repeat_warning(std::string_view name, const std::string& number, st
 
 }  // namespace
 
+UsualLookup usual_in_tables(TableLookup tables) {
+  return [lookup = std::move(tables)](const std::string& exporter) -> std::optional<Usual> {
+    if (!is_party_code(exporter)) return Usual();
+    const auto rows = look_up_rows(lookup, "usual?exporter=" + exporter + "&limit=1");
+    if (!rows) return std::nullopt;
+    const boost::json::object* row = rows->empty() ? nullptr : rows->front().if_object();
+    const auto figure = [&](std::string_view column) -> std::int64_t {
+      const boost::json::value* cell = row->if_contains(column);
+      return cell != nullptr && cell->is_int64() ? cell->get_int64() : 0;
+    };
+    return row == nullptr ? Usual() : Usual{figure("carat_cents"), figure("weight_centicarats")};
+  };
+}
+
 std::optional<boost::json::array> look_up_rows(const TableLookup& tables, const std::string& query) {
   const auto found = tables ? tables(query) : std::nullopt;
   if (!found) return std::nullopt;

@@ -47,6 +47,8 @@ struct TableResponse {
 using TableLookup = std::function<std::optional<TableResponse>(const std::string& query)>;
 /// Returns the rows of the response, or nullopt if the tables are unavailable.
 std::optional<boost::json::array> look_up_rows(const TableLookup& tables, const std::string& query);
+/// Returns a lookup of the medians in the view `usual`.
+UsualLookup usual_in_tables(TableLookup tables);
 
 inline constexpr std::string_view kRepeatUnchecked = "repeat_unchecked";
 /// Returns the warning with that name. Its text is the same for all events, so a report needs to show it only once.

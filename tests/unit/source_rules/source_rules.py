@@ -105,7 +105,7 @@ add_layers(
     {"cli/terminal": set()},
     {"cli/home": set()},
     {"cli/http": set()},
-    {"cli/nodes": {"node/guidance", "node/tables"}, "cli/network": {"node/ledger"}},
+    {"cli/nodes": {"node/ledger", "node/guidance", "node/tables"}, "cli/network": {"node/ledger"}},
     {"cli/documents": {"node/ledger", "node/guidance", "node/tables"}, "cli/office": set()},
     {"cli/witness": set(), "cli/signing": {"node/ledger", "node/guidance", "node/tables"}},
     {
