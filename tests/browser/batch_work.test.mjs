@@ -136,6 +136,24 @@ test('the officer holds goods with broken seals and records a shortfall from the
   assert.match((await byOffice('.review'))[2], /^1[^]*Earlier: 2$/);
 });
 
+test('a batch leaves held goods out, and leads to the form that releases them', async () => {
+  const held = arrivals[8];
+  await browser.visit(`http://${nodes.AE}/several/receipt.confirm?numbers=${held}`);
+  await weigh(held, '1500');
+  await browser.choose(`seals-${held}`, 'yes');
+  await browser.press('All seals are intact');
+  await browser.press('Continue');
+  await browser.find('.review');
+  assert.deepEqual(await texts('.review button.primary'), []);
+  await browser.press('Decide separately');
+  await browser.find('form.event');
+  await browser.press('Continue');
+  await browser.find('.step:last-child .review .concern[data-concern=held]');
+  await sign();
+  await browser.waitFor('the queue opens', 'return location.pathname === "/today"');
+  assert.equal(record(held).state, 'confirmed');
+});
+
 test('shipments and arrivals are signed in batches, and a reason goes only where it is needed', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   await browser.visit(`http://${nodes.BW}/several/cert.ship?numbers=${others.slice(0, 2)}`);

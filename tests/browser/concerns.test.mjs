@@ -156,13 +156,16 @@ test('the queue of arrivals has the stops first, and they cannot be selected', a
   assert.deepEqual(stopped, stopped.toSorted().reverse());
 });
 
+/// The checks that a batch leaves to the officer, as it does every stop.
+const decidedSingly = ['held', 'number_reported', 'duplicate_before_loss'];
+
 /// Asserts that the open batch review leaves out the stops, lists the checks above its rows, and calls the rest ready.
 async function assertBatch(some) {
   await browser.find('.review');
   for (const one of some) {
     const row = await shownIn('.review tbody tr', one.number);
     assertShown(one, row);
-    if (one.level === 'stop') {
+    if (one.level === 'stop' || decidedSingly.includes(one.code)) {
       assert.match(row.text, /Not included/, one.number);
       assert.ok((await shownIn('.omitted')).text.includes(one.number), one.number);
     } else if (one.level === 'check') {
@@ -191,6 +194,9 @@ test('the form and the review of a batch of receipts', async () => {
   const seals = `seals-${numberWith('office_seals')}`;
   assert.equal(await count(`[name="${seals}"]:checked`), 0);
   await browser.choose(seals, 'yes');
+  // A reason for the whole batch is no decision about a certificate that was presented twice.
+  await browser.click('.several summary');
+  await browser.type('[name=cause]', 'The importer was present');
   await browser.press('Continue');
   await assertBatch(some);
 });

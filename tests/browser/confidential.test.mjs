@@ -146,6 +146,16 @@ test('another government’s node gets no price before the user accepts the warn
   assert.ok(!requests.some((body) => body.includes('27123.45')));
 });
 
+test('a row whose reason has a price is left out', async () => {
+  const file = join(network.home, 'leak.csv');
+  writeFileSync(file, `Certificate,Carats received,cause\n${number},330.77,checked against invoice of USD 20524\n`);
+  await signIn('IN', 'IN');
+  await open('import');
+  await browser.chooseFile('#register', file);
+  assert.match(await see('1 row will not be signed'), /seems to contain a price[^]*Decide separately/);
+  assert.equal(await browser.run('return document.querySelector(".review .primary")'), null);
+});
+
 test('an importer confirms in a batch, and records and confirms from a register', async () => {
   await signIn('IN', 'IN');
   await open('several/receipt.confirm');

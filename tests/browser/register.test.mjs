@@ -268,7 +268,7 @@ test('rows are assessed again at signing: a new check is shown first, and a new 
   }
   await drop('changing.csv', ['Certificate,Carats received', ...numbers.map((one) => `${one},1500.00`)].join('\n'));
   await browser.see('Sign 3 certificates');
-  send('IN', {action: 'receipt.hold', number: numbers[0], cause: 'wet parcel'});
+  send('IN', {action: 'cert.note', number: numbers[0], text: 'wet parcel'});
   await browser.press('Sign 3 certificates');
   await browser.see('The ledger has changed since these rows were checked.');
   assert.match(await browser.text(), /BW-0000371, line 2[^]*wet parcel[^]*Sign 3 certificates/);
@@ -278,6 +278,35 @@ test('rows are assessed again at signing: a new check is shown first, and a new 
   await browser.see('Signed 2 certificates.');
   assert.match(await browser.text(), /1 row was not recorded[^]*BW-0000372, line 3[^]*at the airport/);
   assert.equal((await certificate(numbers[1])).state, 'shipped');
+});
+
+test('a row releases held goods only through the form for that one receipt', async () => {
+  const numbers = ['BW-0000375', 'BW-0000376', 'BW-0000377'];
+  for (const number of numbers) {
+    issue(number, 'IN');
+    send('BW', {action: 'cert.ship', number, seals: ['S-1']});
+  }
+  for (const number of numbers.slice(1)) send('IN', {action: 'receipt.hold', number, cause: 'torn seal'});
+  const states = () => Promise.all(numbers.map(async (number) => (await certificate(number)).state));
+  const decide = async () => {
+    await browser.press('Decide separately');
+    await browser.type('form.event [name=parcels]', '2');
+    await browser.press('Continue');
+    await browser.find('.step:last-child .review .concern[data-concern=held]');
+    await browser.click('.step:last-child .review button.primary');
+    await browser.waitFor('the form closes', 'return !document.querySelector("form.event")');
+  };
+  await drop('held.csv', ['Certificate,Carats received', ...numbers.map((one) => `${one},1499.90`)].join('\n'));
+  await browser.see('2 rows will not be signed');
+  assert.match(await browser.text(), /BW-0000376, line 3[^]*torn seal[^]*BW-0000377, line 4[^]*torn seal/);
+  await decide();
+  await browser.see('1 row will not be signed');
+  await browser.press('Sign 1 certificate');
+  await browser.see('1 row was not recorded');
+  assert.deepEqual(await states(), ['confirmed', 'confirmed', 'held']);
+  await decide();
+  assert.equal((await certificate(numbers[2])).received_carats, '1499.90');
+  assert.doesNotMatch(await browser.text(), /not recorded/);
 });
 
 test('the rows about one certificate are checked and signed in order, however far apart they are', async () => {

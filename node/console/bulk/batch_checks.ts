@@ -76,16 +76,17 @@ function omissionOf(entry: Entry, {kind}: Batch): Omission|undefined {
   };
 }
 
-const needsReason = ({reason, field}: Row) =>
-    reason === 'ACKNOWLEDGEMENT_MISSING' || (reason !== '' && field === 'cause');
+/// A reason can also end a stop, but one that was typed for the whole batch is no decision about these goods.
+const takesSharedReason = ({reason, stops}: Row) => reason === 'ACKNOWLEDGEMENT_MISSING' && stops.length === 0;
 
 /// Returns the omission of a row that the node keeps out of batches.
-function stopOf(entry: Entry, row: Row, names: Names): Omission {
-  const concerns = stopsOf(row);
+function stopOf(number: string, row: Row, names: Names): Omission {
+  const stops = stopsOf(row, names);
+  const concerns = stops.flatMap(({title}) => title ?? []).join('; ');
   return {
-    title: `${numberOf(entry)}: ${concerns.map(concernTitle).join('; ')}`,
-    text: concerns.map((concern) => concernText(concern, names)).join('\n'),
-    remedies: row.event['action'] === 'receipt.confirm' ? ['hold', 'single'] : ['single']
+    title: concerns ? `${number}: ${concerns}` : number,
+    text: stops.map(({text}) => text).join('\n'),
+    remedies: concerns && row.event['action'] === 'receipt.confirm' ? ['hold', 'single'] : ['single']
   };
 }
 
@@ -93,10 +94,8 @@ function stopOf(entry: Entry, row: Row, names: Names): Omission {
 function refusalOf(entry: Entry, row: Row, tolerance: number, names: Names): Omission|undefined {
   const number = numberOf(entry);
   const title = translate('omitted_refused', {number});
-  const isUnconfirmed = row.reason === 'ACKNOWLEDGEMENT_MISSING';
   if (row.onLedger) return {title: translate('omitted_recorded', {number})};
-  if (needsReason(row) && !isUnconfirmed) return {title, text: translate('twice_cause'), remedies: ['reason']};
-  if (row.stops.length > 0) return stopOf(entry, row, names);
+  if (row.stops.length > 0) return stopOf(number, row, names);
   if (!row.fault) return undefined;
   if (row.reason === 'EXCESS_OVER_TOLERANCE') {
     return {
@@ -106,8 +105,8 @@ function refusalOf(entry: Entry, row: Row, tolerance: number, names: Names): Omi
       input: 'weight'
     };
   }
-  return isUnconfirmed ? {title, text: translate('omitted_unconfirmed_text'), remedies: ['reason']} :
-                         {title, text: row.fault};
+  if (takesSharedReason(row)) return {title, text: translate('omitted_unconfirmed_text'), remedies: ['reason']};
+  return {title, text: row.fault, remedies: row.field === 'cause' ? ['single'] : []};
 }
 
 /// Returns what the officer must read before signing a row.
@@ -127,14 +126,14 @@ export async function checkEntries(batch: Batch, entries: Entry[], {cause, ...sh
   const {ledger} = batch;
   const dryRun = async (some: Entry[], fields: Fields) => {
     const lines = some.map(({event}, line) => ({line, event: {...event, ...fields}}));
-    return (await dryRunRows(ledger, lines, () => undefined)).map((row, at): [Entry, Row] => [some[at] as Entry, row]);
+    return (await dryRunRows(ledger, 'batch', lines)).map((row, at): [Entry, Row] => [some[at] as Entry, row]);
   };
   const names = withCompanies(batch.countries, batch.companies);
   const [first, [parameters], assessments] = await Promise.all([
     dryRun(entries.filter((entry) => !omissionOf(entry, batch)), shared), ledger.query('parameters_now'),
     loadConcerns(ledger, entries.filter((entry) => omissionOf(entry, batch)).map(numberOf))
   ]);
-  const refused = first.filter(([, row]) => needsReason(row)).map(([entry]) => entry);
+  const refused = first.filter(([, row]) => takesSharedReason(row)).map(([entry]) => entry);
   const rows = new Map([...first, ...cause ? await dryRun(refused, {...shared, cause}) : []]);
   const checked = entries.map((entry): Checked => {
     const row = rows.get(entry);

@@ -53,7 +53,7 @@ function holdValues(entry: Checked, hasFields: boolean): Fields {
   };
 }
 
-function omittedRow({ledger, kind}: Batch, entry: Checked, exits: Exits): OmittedRow[] {
+function omittedRow({ledger, kind}: Batch, entry: Checked, {cause: _, ...dates}: Fields, exits: Exits): OmittedRow[] {
   const {omission} = entry;
   if (!omission) return [];
   const number = numberOf(entry);
@@ -64,8 +64,8 @@ function omittedRow({ledger, kind}: Batch, entry: Checked, exits: Exits): Omitte
     return button(translate(text), () => void startEvent(ledger, openStep(), event, presets, done));
   };
   const remedies: Record<Remedy, () => Child> = {
-    shortfall: () => start('batch_shortfall', kind.event, entry.event ?? {}, translate('batch_shortfall')),
-    single: () => start('batch_single', kind.event, entry.event ?? {}),
+    shortfall: () => start('batch_shortfall', kind.event, {...entry.event, ...dates}, translate('batch_shortfall')),
+    single: () => start('batch_single', kind.event, {...entry.event, ...dates}),
     hold: () => {
       if (entry.parcel['state'] === 'held' && !entry.canHoldAgain) return null;
       const text = entry.canHoldAgain ? 'do_state_measurement' : 'batch_hold';
@@ -180,7 +180,7 @@ function signingOf({ledger, kind}: Batch, all: Checked[], ready: Checked[], exit
   const omitted = new Intl.ListFormat(language).format(all.filter(({omission}) => omission).map(numberOf));
   const send: Signing['send'] = async (progress) => {
     const reviewed = rows.filter(({signed}) => !signed).map((row) => ({...row, event: row.source.event}));
-    if (await hasNewConcerns(ledger, reviewed)) return exits.checkAgain();
+    if (await hasNewConcerns(ledger, reviewed, {isBatch: true})) return exits.checkAgain();
     await signRows(ledger, rows, progress);
     const numbers = ready.filter(({row}) => row?.onLedger).map(numberOf);
     if (numbers.length === 0) throw new Error(rows[0]?.fault);
@@ -212,7 +212,7 @@ function sharedFacts({kind}: Batch, shared: Fields): HTMLElement|null {
 /// Returns the review of checked entries. `shared` has the fields that the user entered once for all of them.
 export function batchReview(batch: Batch, all: Checked[], shared: Fields, exits: Exits): Review {
   const ready = all.filter(({omission}) => !omission);
-  const omitted = all.flatMap((entry) => omittedRow(batch, entry, exits));
+  const omitted = all.flatMap((entry) => omittedRow(batch, entry, shared, exits));
   const warned = ready.filter(({warnings}) => warnings.length > 0);
   const counts = {ready: count(ready.length), omitted: count(omitted.length)};
   return {

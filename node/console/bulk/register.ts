@@ -21,7 +21,7 @@ import {findOnlyOnLedger} from './register_history';
 import {columnMapping, FieldsByName, questionForm, refusedFields} from './register_questions';
 import {Answer, emptyRegister, isStatistics, Reading, Register, Request, SavedFile} from './register_reading';
 import {CheckedRegister, fileSummary, reviewRegister} from './register_review';
-import {dryRunRegister, Row} from './register_rows';
+import {dryRunRows, Row} from './register_rows';
 import {loadVocabulary} from './register_values';
 
 const accepted = '.csv,.tsv,.txt,.xlsx,.xlsm,.ods,text/csv';
@@ -93,7 +93,7 @@ class RegisterImport {
         return this.show(reading, fields, undefined, isAdjusting);
       const onProgress =
           showProgress(progress, translate('register_judging', {count: count(lines.length)}), lines.length);
-      const rows = await dryRunRegister(this.ledger, lines, onProgress);
+      const rows = await dryRunRows(this.ledger, 'register', lines, onProgress);
       const checked = await this.checked(reading, rows);
       if (isCurrent()) this.show(reading, fields, checked, isAdjusting);
     } catch (error) {

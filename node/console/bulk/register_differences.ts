@@ -22,12 +22,12 @@ function valueText(key: string, text: string, countries: Map<string, string>): s
 }
 
 /// Returns a sentence for each column in which the row contradicts the ledger. `countries` has names by code.
-export function differenceTexts({differences}: Row, reading: Reading, countries: Map<string, string>): string[] {
-  return differences.map(({field, row, ledger}) => translate('register_difference', {
-                           column: headingOf(reading, field),
-                           row: valueText(field, row, countries),
-                           recorded: valueText(field, ledger, countries)
-                         }));
+export function differenceTexts({plan}: Row, reading: Reading, countries: Map<string, string>): string[] {
+  return (plan?.differences ?? []).map(({field, row, ledger}) => translate('register_difference', {
+                                         column: headingOf(reading, field),
+                                         row: valueText(field, row, countries),
+                                         recorded: valueText(field, ledger, countries)
+                                       }));
 }
 
 /// Returns advice for the reasons whose usual advice fits only a form.

@@ -1,6 +1,5 @@
 // The review of a register (spreadsheet) before signing, and its result afterwards.
 import {Ledger} from '../api/ledger';
-import {concernText, concernTitle} from '../concerns/concern';
 import {concernPanel, levelTag, uncheckedLine} from '../concerns/panel';
 import {certificateLink, papersLink} from '../records/certificate_link';
 import {Warning} from '../signing/completion';
@@ -13,13 +12,14 @@ import {closeStep, openStep, showNotice} from '../ui/step';
 import {amount, count, TextKey, translate, translateCount, translateMessage} from '../words/words';
 
 import {rememberedAnswers} from './register_answers';
+import {decisionButton} from './register_decision';
 import {differenceTexts, faultLines, headingOf} from './register_differences';
 import {historyCard, undrawnCard} from './register_history';
 import {lineRanges, shortened, shownMax} from './register_lists';
 import {namesCard, saveNames} from './register_names';
 import {rowsOverview} from './register_overview';
 import {isStatistics, Reading, TableReading} from './register_reading';
-import {checkNextPart, openRows, reassessRegister, Row, stopsOf} from './register_rows';
+import {checkNextPart, isStopped, openRows, reassessRegister, Row, stopsOf} from './register_rows';
 import {signRows} from './register_signing';
 import {awaitsSources, isWriteOff} from './register_stock';
 import {rowName} from './register_table';
@@ -27,6 +27,8 @@ import {Vocabulary} from './register_values';
 
 /// A warning that more rows than this share is listed once, with their lines.
 const repeatedWarningsMax = 3;
+/// The warnings that explain a row's refusal.
+const faultWarnings = ['lots_left_out', 'possible_name'];
 
 /// A register that has been parsed and dry-run.
 export interface CheckedRegister {
@@ -41,7 +43,6 @@ export interface CheckedRegister {
 
 const areReports = (rows: Row[]) => isStatistics(rows[0]?.event['action']);
 const areWriteOffs = (rows: Row[]) => rows.every(isWriteOff);
-const isStopped = ({stops}: Row) => stops.length > 0;
 /// Rows are signed in the order of their dates, but the user looks them up by line.
 const byLine = (rows: Row[]) => [...rows].sort((one, other) => one.line - other.line);
 const faultyRows = (rows: Row[]) => byLine(rows.filter(({fault}) => fault));
@@ -79,8 +80,8 @@ function notImported({joined, columns, texts, left_out: skipped}: TableReading):
 /// Lists the columns that were neither signed nor compared with the ledger, each with its lines.
 function uncomparedColumns(reading: Reading, rows: Row[]): Child {
   const lines: Record<string, number[]> = {};
-  for (const {line, uncompared} of rows.filter(({fault}) => !fault))
-    for (const key of uncompared) (lines[key] ??= []).push(line);
+  for (const {line, plan} of rows.filter(({fault}) => !fault))
+    for (const key of plan?.uncompared ?? []) (lines[key] ??= []).push(line);
   return Object.entries(lines).map(
       ([key, all]) =>
           h('p', {}, translate('register_uncompared', {column: headingOf(reading, key), lines: lineRanges(all)})));
@@ -126,15 +127,16 @@ export function fileSummary({reading, rows}: CheckedRegister): HTMLElement {
 
 /// Renders the stops of a row. For another faulty row it renders the advice, and below it the node's own words.
 function faultText(row: Row, {reading, vocabulary: {countries}}: CheckedRegister): Child {
-  const stops = stopsOf(row).map(
-      (stop) =>
-          h('span', {class: 'row-stop', 'data-concern': stop.code}, levelTag('stop', concernTitle(stop)), ' ',
-            concernText(stop, countries), ' '));
+  const stops =
+      stopsOf(row, countries)
+          .map(
+              ({code, title, text}) =>
+                  h('span', {class: 'row-stop', 'data-concern': code}, levelTag('stop', title), ' ', text, ' '));
   const [advice, ...details] = faultLines(row, reading);
   return [
-    stops.length > 0 ? stops : [h('bdi', {}, advice), details.map((detail) => h('small', {}, h('bdi', {}, detail)))],
+    isStopped(row) ? stops : [h('bdi', {}, advice), details.map((detail) => h('small', {}, h('bdi', {}, detail)))],
     differenceTexts(row, reading, countries).map((text) => h('span', {class: 'difference'}, text)),
-    row.warnings.filter(({code}) => code === 'lots_left_out').map(({text}) => h('small', {}, text)),
+    row.warnings.filter(({code}) => faultWarnings.includes(code)).map(({text}) => h('small', {}, text)),
     row.wasRecorded ? h('small', {}, translate('register_recorded_only')) : null
   ];
 }
@@ -152,14 +154,16 @@ function concernsOfRows(rows: Row[], countries: Map<string, string>): Child {
   ];
 }
 
-/// Lists the first faulty rows, and then offers all of them as a file.
-function omittedRows(register: CheckedRegister): OmittedRow[] {
+/// Lists the first faulty rows, and then offers all of them as a file. Calls `redraw` if the user signs one by itself.
+function omittedRows(ledger: Ledger, register: CheckedRegister, redraw: () => void): OmittedRow[] {
   const {rows, saveFaults} = register;
   const faulty = faultyRows(rows);
   if (faulty.length === 0) return [];
   const more = faulty.length - shownMax;
+  const omitted = (row: Row) =>
+      ({title: rowName(row), text: faultText(row, register), actions: decisionButton(ledger, row, redraw)});
   return [
-    ...faulty.slice(0, shownMax).map((row) => ({title: rowName(row), text: faultText(row, register)})), {
+    ...faulty.slice(0, shownMax).map(omitted), {
       title: more > 0 ? translate('register_more_faults', {count: count(more)}) : translate('register_correct_title'),
       text: translate(faulty.some(isStopped) ? 'register_stopped_text' : 'register_correct_text'),
       actions: saveFaults()
@@ -214,7 +218,9 @@ function showRows(
     if (!place.isConnected) return;
     closeStep(place);
     if (openRows(rows).length > 0) return showRows(ledger, openStep(), register, done, null, sent);
-    done([names, cancellations.map((one) => alertBox('attention', one)), signingResult(register, sent)]);
+    const warnings = cancellations.map((one) => alertBox('attention', one));
+    const showResult = (): void => done([names, warnings, signingResult(ledger, register, sent, showResult)]);
+    showResult();
     if (recorded > 0) showNotice(translateCount(doneText, recorded));
   };
   const label = translateCount(signText, open.length);
@@ -225,7 +231,7 @@ function showRows(
         undefined,
     omitted: {
       title: translateCount(faulty.some(isStopped) ? 'register_stopped' : 'register_omitted', faulty.length),
-      rows: omittedRows(register)
+      rows: omittedRows(ledger, register, () => showRows(ledger, place, register, done, null, earlier))
     },
     concerns: [notice, concernsOfRows(open, vocabulary.countries)],
     warnings: [...cancellations, ...warningsOfRows(open)],
@@ -244,10 +250,11 @@ export function reviewRegister(ledger: Ledger, register: CheckedRegister, done: 
 }
 
 /// Renders the rows that are still not on the ledger, and links to the certificates of the rows in `sent`, which are.
-function signingResult(register: CheckedRegister, sent: Row[]): Child {
+function signingResult(ledger: Ledger, register: CheckedRegister, sent: Row[], redraw: () => void): Child {
   const {rows, saveFaults} = register;
   const faulty = faultyRows(rows);
-  const fault = (row: Row) => h('li', {}, h('b', {}, rowName(row)), h('p', {}, faultText(row, register)));
+  const fault = (row: Row) =>
+      h('li', {}, h('b', {}, rowName(row)), h('p', {}, faultText(row, register)), decisionButton(ledger, row, redraw));
   const faults = card(
       translateCount(
           faulty.some(({wasRecorded}) => wasRecorded) ? 'register_unfinished' : 'register_refused', faulty.length),

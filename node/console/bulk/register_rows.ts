@@ -3,11 +3,11 @@
 import {forEachConcurrently} from '../api/batches';
 import {isUnavailable, Ledger, Refusal} from '../api/ledger';
 import {isOwnOfficer} from '../api/office';
-import {Assessment, Concern, concernText, notChecked} from '../concerns/concern';
+import {Assessment, concernText, concernTitle, Names, notChecked} from '../concerns/concern';
 import {eventRefusalMessage} from '../forms/refusals';
 import {Fields} from '../proof/wire';
 import {refusalWith} from '../signing/allocation';
-import {complete, Completed, Difference, hasNewWarning, RowDetails, RowPlan, Warning} from '../signing/completion';
+import {complete, Completed, hasNewWarning, RowDetails, RowPlan, Warning} from '../signing/completion';
 import {EncryptionCheck} from '../signing/encryption';
 import {ListedNames} from '../signing/listed_names';
 import {optionalText, translate} from '../words/words';
@@ -32,11 +32,9 @@ export interface Row {
   field: string;   ///< the field that caused the error
   reason: string;  ///< the reason code of the ledger's refusal; empty if there is none
   plan?: RowPlan|undefined;
-  differences: Difference[];
-  uncompared: string[];  ///< the keys of the columns that could not be compared with the ledger
   warnings: Warning[];
   assessment: Assessment;
-  stops: string[];  ///< the codes of the concerns that stop a row which the ledger would accept
+  stops: string[];  ///< the codes of the concerns and warnings for which the node leaves the row out
   onLedger: boolean;
   waits: boolean;           ///< true if the row is unchecked, because an earlier part of the file must be signed first
   signed?: Uint8Array;      ///< the signed envelope, which may already have been sent
@@ -48,9 +46,22 @@ export interface Row {
 
 export const bytesOf = (value: object) => new TextEncoder().encode(JSON.stringify(value)).length;
 
-/// Returns the concerns that stop the row.
-export function stopsOf({assessment, stops}: Pick<Row, 'assessment'|'stops'>): Concern[] {
-  return assessment.concerns.filter(({code, level}) => level === 'stop' && stops.includes(code));
+/// A reason to leave a row out. Only a concern has a title.
+interface Stop {
+  code: string;
+  title?: string;
+  text: string;
+}
+
+/// Puts the node's stops into words. Each code gives at least one entry.
+export function stopsOf({assessment, warnings, stops}: Row|Completed, names: Names): Stop[] {
+  return stops.flatMap((code): Stop[] => {
+    // The worst concern comes first. The same code can also be a lesser concern of a source.
+    const concerns = assessment.concerns.filter((one) => one.code === code);
+    if (concerns.length === 0) return [warnings.find((one) => one.code === code) ?? {code, text: code}];
+    return concerns.filter(({level}) => level === concerns[0]?.level)
+        .map((one) => ({code, title: concernTitle(one), text: concernText(one, names)}));
+  });
 }
 
 function uncheckedRow(ledger: Ledger, source: Line): Row {
@@ -66,8 +77,6 @@ function uncheckedRow(ledger: Ledger, source: Line): Row {
     fault: eventRefusalMessage(event['action'], fault) || (isOthers ? translate('register_actor', {who: actor}) : ''),
     field: fault?.field ?? '',
     reason: '',
-    differences: [],
-    uncompared: [],
     warnings: [],
     assessment: notChecked,
     stops: [],
@@ -80,20 +89,11 @@ function uncheckedRow(ledger: Ledger, source: Line): Row {
 
 /// Copies the result of the dry run into the row. An encrypted value that fails its check makes the row faulty.
 async function applyResult(check: EncryptionCheck, row: Row, completed: Completed): Promise<void> {
-  const {event, filled, warnings, assessment, refusal, onLedger} = completed;
+  const {event, filled, warnings, assessment, stops, refusal, onLedger} = completed;
   const {field = '', reason = ''} = refusal ?? {};
-  Object.assign(row, {
-    event,
-    filled,
-    warnings,
-    assessment,
-    fault: eventRefusalMessage(event['action'], refusal),
-    field,
-    reason,
-    onLedger
-  });
-  if (refusal || onLedger) return;
-  row.stops = completed.stops;
+  Object.assign(
+      row, {event, filled, warnings, assessment, stops, fault: obstacleTo(completed), field, reason, onLedger});
+  if (row.fault || onLedger) return;
   try {
     row.toSign = await check.eventToSign(completed);
   } catch (error) {
@@ -102,18 +102,15 @@ async function applyResult(check: EncryptionCheck, row: Row, completed: Complete
   }
 }
 
-/// Returns the warnings that goods would count twice.
-function stoppingWarnings({warnings, stops}: Completed): Warning[] {
-  return warnings.filter(({code}) => stops.includes(code));
-}
+/// Returns true if the rules would accept the row, but a stop leaves it out. The node rejects a receipt's row if the
+/// record that must precede it has a stop.
+export const isStopped = ({stops, reason, plan}: Row) => stops.length > 0 && (!reason || plan?.step === 'reject');
 
-/// Returns why a register does not sign the event, or "" if it does.
+/// Returns why the event is not signed with the others, or "" if it is.
 function obstacleTo(completed: Completed): string {
   const {plan, refusal, onLedger} = completed;
-  if (!refusal) {
-    const concerns = stopsOf(completed).map((stop) => concernText(stop, new Map()));
-    return onLedger ? '' : [...concerns, ...stoppingWarnings(completed).map(({text}) => text)].join(' ');
-  }
+  const stopped = onLedger ? '' : stopsOf(completed, new Map()).map(({text}) => text).join(' ');
+  if (!refusal || (stopped && plan?.step === 'reject')) return stopped;
   if (completed.allocation) return refusalWith(refusal, completed.allocation).message;
   if (plan?.values?.['remedy'] && plan.why !== 'several_deliveries')
     return translate('register_correctable', plan.values);
@@ -123,22 +120,18 @@ function obstacleTo(completed: Completed): string {
   return (plan?.why && optionalText(`register_${plan.why}`, plan.values)) || eventRefusalMessage(refused, refusal);
 }
 
-/// Like applyResult(), for a row of a register. A row that must first record its certificate gets the verdict on that
+/// Like applyResult(), with the row's plan. A row that must first record its certificate gets the verdict on that
 /// event, because its receipt can be completed for signing only afterwards.
 async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed): Promise<void> {
-  const obstacle = obstacleTo(completed);
+  const isHeld = completed.plan?.step === 'hold';
   row.plan = completed.plan;
-  row.differences = completed.plan?.differences ?? [];
-  row.uncompared = completed.plan?.uncompared ?? [];
   if (!completed.record) {
-    await applyResult(check, row, completed);
-    row.fault = obstacle || row.fault;
-    if (completed.plan?.step === 'hold') row.wasRecorded = true;
-    return;
+    if (isHeld) row.wasRecorded = true;
+    return applyResult(check, row, completed);
   }
   const record = {...row};
   await applyResult(check, record, completed.record);
-  const isHeld = completed.plan?.step === 'hold';
+  const obstacle = obstacleTo(completed);
   const cause = completed.refusal?.reason === 'ACKNOWLEDGEMENT_MISSING' ? translate('register_needs_cause') : obstacle;
   const text = `${translate('register_records_only')} ${isHeld ? '' : cause}`.trim();
   Object.assign(row, {
@@ -165,22 +158,23 @@ export function namesOf({event, plan, source: {foreign_party: party, companies =
   return {foreign: party ? [{number, ...party}] : [], companies};
 }
 
-async function dryRun(
-    ledger: Ledger, lines: Line[], onProgress: (done: number) => void, isRegister: boolean): Promise<Row[]> {
+/// Has the node fill in defaults for the lines, and dry-run them. A row with `stops` is faulty. Calls `onProgress` with
+/// the number of rows checked so far.
+export async function dryRunRows(
+    ledger: Ledger, way: 'register'|'batch', lines: Line[], onProgress?: (done: number) => void): Promise<Row[]> {
   const rows = lines.map((line) => uncheckedRow(ledger, line));
   const open = rows.filter(({fault}) => !fault);
   const check = new EncryptionCheck(ledger);
-  const apply = isRegister ? applyPlan : applyResult;
   const sizeOf = (row: Row) => bytesOf([row.event, detailsOf(ledger, row)]);
   let done = 0;
   const ofFile = {write_off_ids: lines.find(({writeOffIds}) => writeOffIds)?.writeOffIds};
   const bytesMax = requestBytesMax - bytesOf(ofFile);
   const request = async (some: Row[]) => {
     const details = some.map((row, at) => ({...detailsOf(ledger, row), ...at === 0 ? ofFile : {}}));
-    const completed =
-        await complete(ledger, some.map(({event}) => event), {isDryRun: true, rows: isRegister ? details : undefined});
-    await forEachConcurrently([...completed.entries()], ([at, one]) => apply(check, some[at] as Row, one));
-    onProgress(done += some.length);
+    const options = way === 'register' ? {rows: details} : {isBatch: true};
+    const completed = await complete(ledger, some.map(({event}) => event), {...options, isDryRun: true});
+    await forEachConcurrently([...completed.entries()], ([at, one]) => applyPlan(check, some[at] as Row, one));
+    onProgress?.(done += some.length);
   };
   let hasUnsigned = false;
   for (const part of allocationParts(open, sizeOf, bytesMax, requestRowsMax)) {
@@ -189,17 +183,6 @@ async function dryRun(
     hasUnsigned ||= openRows(part).length > 0;
   }
   return rows;
-}
-
-/// Has the node fill in defaults for the events of a batch and dry-run them. A row with `stops` stays valid. Calls
-/// `onProgress` with the number of rows checked so far.
-export function dryRunRows(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
-  return dryRun(ledger, lines, onProgress, false);
-}
-
-/// Like dryRunRows(), for the lines of a register. A row with `stops` is faulty.
-export function dryRunRegister(ledger: Ledger, lines: Line[], onProgress: (done: number) => void): Promise<Row[]> {
-  return dryRun(ledger, lines, onProgress, true);
 }
 
 /// Returns true if the row, or at least its printed certificate, is on the ledger.
@@ -213,7 +196,7 @@ export function openRows(rows: Row[]): Row[] {
 /// Dry-runs the rows that have waited for an earlier part of the file, and updates them.
 export async function checkNextPart(ledger: Ledger, rows: Row[]): Promise<void> {
   const waiting = rows.filter(({waits}) => waits);
-  const current = await dryRunRegister(ledger, waiting.map(({source}) => source), () => undefined);
+  const current = await dryRunRows(ledger, 'register', waiting.map(({source}) => source));
   waiting.forEach((row, at) => Object.assign(row, current[at]));
 }
 
@@ -232,7 +215,7 @@ function needsReview(row: Row, reviewed: Row): boolean {
 /// refused or stopped becomes faulty. Returns true if the user must review the others again.
 export async function reassessRegister(ledger: Ledger, rows: Row[]): Promise<boolean> {
   const unsigned = rows.filter(({fault, waits, signed, record}) => !fault && !waits && !signed && !record?.signed);
-  const current = await dryRunRegister(ledger, unsigned.map(({source}) => source), () => undefined);
+  const current = await dryRunRows(ledger, 'register', unsigned.map(({source}) => source));
   const changed = unsigned.filter((row, at) => {
     const now = current[at] as Row;
     return openRows([now]).length > 0 && (row.onLedger || needsReview(now, row));

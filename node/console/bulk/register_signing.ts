@@ -15,7 +15,7 @@ import {Progress} from '../ui/progress';
 import {count, translate} from '../words/words';
 
 import {rowBatches} from './register_batches';
-import {bytesOf, dryRunRegister, namesOf, openRows, Row} from './register_rows';
+import {bytesOf, dryRunRows, namesOf, openRows, Row} from './register_rows';
 
 /// Batch limits for /v1/envelopes, whose request body may be at most 128 KiB.
 const sentBytesMax = 110 * 1024;
@@ -69,7 +69,7 @@ async function recordFirst(ledger: Ledger, rows: Row[]): Promise<void> {
   await signRows(ledger, waiting.map(({record}) => record), () => undefined);
   for (const {row, record} of waiting) row.fault = record.fault;
   const recorded = waiting.filter(({record}) => record.onLedger);
-  const receipts = await dryRunRegister(ledger, recorded.map(({row}) => row.source), () => undefined);
+  const receipts = await dryRunRows(ledger, 'register', recorded.map(({row}) => row.source));
   // Another node can be a block behind. The rows are unchanged, so the user can try again.
   if (receipts.some(({record}) => record)) throw new Error(translate('register_node_behind'));
   recorded.forEach(({row}, at) => {

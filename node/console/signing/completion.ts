@@ -47,18 +47,8 @@ export interface RowDetails {
   consignee_named?: true|undefined;  ///< set by the console if the office's records will name the consignee
 }
 
-/// A column in which a row contradicts the ledger. An empty text means that there is no value.
-export type Difference = api.RowDifference;
-
 /// The node's decision on a row of a register. `why` names the cause if a record stands in the row's way.
-export interface RowPlan {
-  step: 'send'|'record'|'hold'|'reject'|'attest'|'skip';
-  before_connecting?: 'matching'|'differing'|'only_in_file';
-  why?: string;
-  values?: Record<string, string>;
-  differences?: Difference[];
-  uncompared?: string[];  ///< the columns for which the ledger has no value that the signer can read
-}
+export type RowPlan = Omit<api.RowPlan, 'values'>&{values?: Record<string, string>};
 
 export interface Completed {
   typed: Fields;
@@ -66,7 +56,7 @@ export interface Completed {
   filled: string[];  ///< JSON names of the filled-in fields
   warnings: Warning[];
   assessment: Assessment;  ///< of the certificate that the event creates or acts on; empty for other events
-  stops: string[];         ///< the codes of the concerns that keep the event out of a batch
+  stops: string[];         ///< the codes of the concerns and warnings that keep the event out of a batch
   /// Set by a dry run if the ledger would refuse the event. If the ledger already has the event, `onLedger` is set
   /// instead. It is also set without a dry run if the event's price cannot be encrypted, or its sources cannot be
   /// allocated.
@@ -101,6 +91,7 @@ interface CompletedJson extends Partial<Assessment> {
 /// What a request tells the node besides its events.
 export interface CompletionOptions {
   isDryRun?: boolean;                    ///< also dry-runs the events in order
+  isBatch?: boolean;                     ///< true if the user signs the events without deciding on each
   rows?: RowDetails[]|undefined;         ///< marks the events as the rows of a register, and has one entry for each
   hasConsigneeName?: boolean|undefined;  ///< true if the office's records will name the certificate's consignee
 }
@@ -173,13 +164,13 @@ function completedFrom(sent: Fields, response: CompletedJson, row?: RowDetails):
 /// Returns the events with defaults filled in by the node. Values that the user entered are kept unchanged. Throws
 /// Refusal. It sends no confidential price to another government's node unless the user has agreed to that.
 export async function complete(ledger: Ledger, typed: Fields[], options: CompletionOptions = {}): Promise<Completed[]> {
-  const {isDryRun, rows, hasConsigneeName} = options;
+  const {isDryRun, isBatch, rows, hasConsigneeName} = options;
   const schema = maySendPrices(ledger) ? undefined : await ledger.schema();
   // What a row states has its prices in the same fields as the event that records a certificate.
   const records = rows?.flatMap(({record = {}, stated}) => [record, {...stated, action: 'cert.record'}]) ?? [];
   if (schema && [...typed, ...records].some((event) => hasPrice(schema, event)))
     throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('foreign_node_title'));
-  const request = {events: typed, rows, 'try': isDryRun, consignee_named: hasConsigneeName};
+  const request = {events: typed, rows, batch: isBatch, 'try': isDryRun, consignee_named: hasConsigneeName};
   const {events} = await post(ledger, request) as {events: CompletedJson[]};
   return events.map((one, at) => completedFrom(typed[at] ?? {}, one, rows?.[at]));
 }

@@ -343,6 +343,24 @@ test('the form for one printed certificate names the ban too, and an origin that
   assert.match(await browser.text(), /Regulation 7[^]*Countries of origin\s+Zimbabwe\s+Serbia/);
 });
 
+test('a printed certificate that was reported as forged is recorded, but only an officer confirms it', async () => {
+  send('IN', {
+    action: 'incident.report',
+    number: 'AO-0000025',
+    kind: 'FORGED_CERTIFICATE',
+    claimed_exporter: 'AO',
+    goods: 'SEIZED'
+  });
+  await upload(importHeadings, importRow('AO-0000025', 'Angola,Botswana'));
+  await browser.see('the receipt will not be confirmed');
+  const {logged} = await signAndCompare();
+  assert.deepEqual(logged.map(({action}) => action), ['cert.record']);
+  await browser.press('Decide separately');
+  await browser.find('form.event');
+  await browser.press('Continue');
+  await browser.find('.review .concern[data-concern=number_reported]');
+});
+
 test('a receipt that needs a reason says which column to add, before and after signing', async () => {
   send('IN', {action: 'participant.receipts', policy: 'importer_then_authority'});
   const row = importRow('AO-0000024', 'Angola,Botswana');

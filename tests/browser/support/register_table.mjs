@@ -51,7 +51,7 @@ function registers(day) {
     {
       before: [recorded(), by('IN', 'receipt.hold', {cause: 'torn seal'}), by('IN', 'cert.note', {text: 'phoned'})],
       rows: [arrival()],
-      verdicts: [[/on hold \(torn seal\)/, /being held.*torn seal/]],
+      verdicts: [[/on hold \(torn seal\)/, /being held.*torn seal[^]*Decide separately/]],
       states: 'held'
     },
     {
@@ -96,11 +96,18 @@ function registers(day) {
     },
     {
       prefix: 'BW',
-      before: [...shipped, by('IN', 'receipt.hold', {cause: 'wet parcel'})],
+      before: [...shipped, by('IN', 'cert.note', {text: 'phoned'})],
       rows: [arrival({origin: 'BW'})],
       verdicts: ['sent'],
-      check: 'held',
+      check: 'note_attached',
       states: 'confirmed'
+    },
+    {
+      prefix: 'BW',
+      before: [...shipped, by('IN', 'receipt.hold', {cause: 'wet parcel'})],
+      rows: [arrival({origin: 'BW'})],
+      verdicts: [[/wet parcel/, /wet parcel[^]*Decide separately/]],
+      states: 'held'
     },
   ];
   const event = (action, {carats = '', found = '', cause = ''} = {}) =>

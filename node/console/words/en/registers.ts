@@ -113,7 +113,7 @@ export const registerTexts = {
   register_stopped: '{count} rows will not be signed',
   register_stopped_one: '1 row will not be signed',
   register_stopped_text:
-      'Open each stopped certificate to decide what to do with the goods. You can download these rows and import them later.',
+      'Decide on each stopped row separately. You can also download these rows, correct them and import them later.',
   register_changed: 'The ledger has changed since these rows were checked. Check them again, then sign.',
   register_node_behind: 'The node does not show the recorded certificates yet. Wait a moment, then sign again.',
   register_correct: 'Download rows with errors',
