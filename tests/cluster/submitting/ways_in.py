@@ -163,7 +163,7 @@ def list_of(*events):
 
 
 def register_of(event):
-    cells = {name: value for name, value in event.items() if name != "action"}
+    cells = {name: value for name, value in event.items() if name != "action"} | {"Date of receipt": "2027-01-04"}
     file = home / "arrivals.csv"
     with file.open("w", newline="") as output:
         csv.writer(output).writerows([cells.keys(), cells.values()])
