@@ -14,12 +14,15 @@
 #include "node/guidance/placeholders.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/state_key.h"
+#include "node/ledger/transaction.h"
 #include "node/prepare/completion.h"
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/dry_run.h"
 #include "node/prepare/empty_field.h"
 #include "node/prepare/encryption.h"
+#include "node/prepare/warnings/receipt_warnings.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/decimal.h"
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
 #include "proto/rules_features.h"
@@ -29,14 +32,6 @@ namespace kimberlite::guidance {
 namespace {
 
 namespace json = boost::json;
-
-template <typename Record>
-std::optional<Record> load(const StateReader& state, std::string_view key) {
-  Record record;
-  const auto value = state.get(key);
-  if (!value || !record.ParseFromString(*value)) return std::nullopt;
-  return record;
-}
 
 /// Returns true if any rules version allows the event in the certificate's state, or does not restrict it to a state.
 bool fits_state(const EventKind& event, const std::optional<v1::CertificateRecord>& certificate) {
@@ -88,12 +83,18 @@ class ActionFinder {
     if (!content || !could_be_accepted(*content, in_key)) return std::nullopt;
     Action action{&event, event_to_json(completed), missing_fields(*content, is_confidential_)};
     action.values.erase("action");
+    // This is an offer and no default, because the delivery may be only a part of the missing goods.
+    if (completed.has_receipt_supplement())
+      if (const auto certificate =
+              ledger::Transaction(revealed_).load<v1::CertificateRecord>(required_record_key(*content)))
+        if (const auto cents = prepare::remaining_value_cents(*certificate); cents && *cents > 0)
+          action.values["usd"] = format_hundredths(*cents);
     return action;
   }
 
   /// Returns the event that the motion contains, if the rules would accept it now.
   [[nodiscard]] std::optional<Action> decided_by(std::string_view motion) const {
-    const auto proposal = load<v1::ProposalRecord>(state_, ledger::key_of<v1::ProposalRecord>(motion));
+    const auto proposal = ledger::Transaction(state_).find<v1::ProposalRecord>(motion);
     v1::Event event;
     if (!proposal || !event.ParseFromString(proposal->event()) || !dry_run(event)) return std::nullopt;
     Action action{.event = open_event(event)->kind, .values = event_to_json(event), .missing = {}, .is_decided = true};
@@ -177,7 +178,7 @@ json::object fields_in_key(const EventKind& event, std::string_view record) {
 
 UnconnectedSides unconnected_sides(const StateReader& state, const v1::CertificateRecord& certificate) {
   const auto is_unconnected = [&](const std::string& code) {
-    const auto participant = load<v1::ParticipantRecord>(state, ledger::key_of<v1::ParticipantRecord>(code));
+    const auto participant = ledger::Transaction(state).find<v1::ParticipantRecord>(code);
     return participant && participant->unconnected();
   };
   // The side that entered the certificate has keys.
@@ -225,12 +226,12 @@ std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, Unconn
 
 std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo& place, std::string_view record,
                                const PublicKey& key, const ValueOpener& open) {
-  auto signer = load<v1::KeyRecord>(state, ledger::signing_key_key(key.view()));
+  auto signer = ledger::Transaction(state).load<v1::KeyRecord>(ledger::signing_key_key(key.view()));
   if (!signer) return {};
   const RevealedState revealed(state, open);
   const ActionFinder finder(state, open ? revealed : state, place, key, *std::move(signer));
   const auto certificate = record.starts_with(ledger::key_of<v1::CertificateRecord>())
-                               ? load<v1::CertificateRecord>(state, record)
+                               ? ledger::Transaction(state).load<v1::CertificateRecord>(record)
                                : std::nullopt;
   const bool lacks_note =
       certificate && lacks_export_note(state, ledger::ledger_time(state, place.time_ms), *certificate);

@@ -67,7 +67,8 @@ test('a tenfold typo and an overweight are on the screen when the review opens, 
   assert.deepEqual(visible, [
     'BW-0009108 weighs 90.00% less than declared', 'BW-0009109 weighs 100.00 ct more than declared',
     'BW-0009104: The weight is 100.00 carats less than declared. ' +
-        'The weight differs, but the value received is still the same as the declared value (88,000.00 US dollars).'
+        'The weight differs, but the value received is still the same as the declared value (88,000.00 US dollars). ' +
+        'Enter the value of the goods that arrived, because a later delivery adds its own.'
   ]);
   assert.deepEqual(
       await texts('.omitted button'), ['Change weight', 'Record a shortfall', 'Change weight', 'Hold these goods']);
@@ -112,6 +113,9 @@ test('the officer holds goods with broken seals and records a shortfall from the
   await browser.see('1 shipment will not be signed now');
   await browser.press('Record a shortfall');
   await browser.find('form.event');
+  await browser.press('Continue');
+  await browser.see('Enter the value of the goods that arrived');
+  await browser.type('form.event [name=value_cents]', '8800');
   await browser.press('Continue');
   await sign();
   await browser.waitFor('the queue opens', 'return location.pathname === "/today"');

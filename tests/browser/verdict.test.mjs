@@ -32,7 +32,7 @@ const paths = {
   arrived: [ship, ['EC', 'cert.arrive']],
   held: [ship, ['EC', 'receipt.hold', {cause: 'SEALS'}]],
   confirmed: [ship, ['EC', 'receipt.confirm', {cause: 'AT THE COUNTER'}]],
-  confirmed_short: [ship, ['EC', 'receipt.confirm', {carats: '1000.00', cause: 'AT THE COUNTER'}]],
+  confirmed_short: [ship, ['EC', 'receipt.confirm', {carats: '1000.00', usd: '60000.00', cause: 'AT THE COUNTER'}]],
   refused,
   returning,
   returned:

@@ -1,7 +1,6 @@
 // The parts of generated forms that concern the goods as they arrived.
 import {FieldSince} from 'generated/rules';
 
-import {isConfidential} from '../api/confidentiality';
 import {Ledger} from '../api/ledger';
 import {Fields, hundredths, Json} from '../proof/wire';
 import {areSealsIntact, comparison, statedByOffice} from '../records/comparison';
@@ -26,19 +25,18 @@ export function withoutMeasurements(event: string, presets: Presets): Presets {
   if (!measuringEvents.includes(event)) return presets;
   // The generated form insists on yes or no, which a further flag could only contradict.
   if (event === 'receipt.acknowledge') presets = {...presets, hidden: [...presets.hidden ?? [], 'seals_unreported']};
-  const values = presets.draft ? presets.values : {...presets.values, carats: null, parcels: null, seals_intact: null};
+  // The node fills in the declared value, or asks for the value if goods are missing.
+  const empty = {
+    carats: null,
+    parcels: null,
+    seals_intact: null,
+    ...confirmingEvents.includes(event) &&
+        {
+          usd: null
+        }
+  };
+  const values = presets.draft ? presets.values : {...presets.values, ...empty};
   return {...presets, values, required: [...presets.required ?? [], 'carats', 'parcels']};
-}
-
-/// Makes the user enter the value of a receipt if the declared one was not encrypted for the importer, which then had
-/// no viewing key.
-export async function withUnreadableValue(ledger: Ledger, event: string, presets: Presets): Promise<Presets> {
-  const number = presets.values['number'];
-  if (event !== 'receipt.confirm' || !number || !isConfidential(ledger) || presets.hidden?.includes('usd'))
-    return presets;
-  const declared = (await ledger.record(`certificate/${number}`))?.['declared_value'] as Fields | undefined;
-  return declared && !declared['importer_serial'] ? {...presets, required: [...presets.required ?? [], 'usd']} :
-                                                    presets;
 }
 
 /// For an office's event on arrived goods, returns a function that renders the declared figures beside the importer's

@@ -103,6 +103,10 @@ async function prepare(
     // The usual advice for this refusal, to take the next number, would count the shipment twice.
     const recorded = completed.warnings.find(({code}) => code === 'recorded_export');
     if (refusal && recorded) throw new Refusal('DUPLICATE_NUMBER', `events[${at}].event.number`, recorded.text);
+    // The node refuses the value, or wants the user's own instead of its default.
+    const value = completed.warnings.find(({field}) => field === 'usd');
+    if (value && (refusal ? refusal.field === 'usd' : completed.filled.includes('usd')))
+      throw new Refusal('BAD_AMOUNT', `events[${at}].event.usd`, value.text, false, refusal?.explanation);
     // The refusal of a completed event names the field, but not the event.
     if (refusal)
       throw refusalWith(

@@ -5,7 +5,7 @@ import {Ledger} from '../api/ledger';
 import {publicationOffer} from '../documents/reports';
 import {eventForm, EventForm, Presets} from '../forms/event_form';
 import {afterPriceWarning} from '../forms/price_warning';
-import {loadFigures, withoutMeasurements, withUnreadableValue} from '../forms/receipts';
+import {loadFigures, withoutMeasurements} from '../forms/receipts';
 import {carriesValue} from '../proof/prices';
 import {Fields} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
@@ -40,8 +40,7 @@ export async function startEvent(
   const schema = await ledger.schema();
   const kind = schema.events.find((one) => one.name === name);
   if (!kind) return;
-  const given =
-      await withUnreadableValue(ledger, name, withoutMeasurements(name, reviewPresets(ledger, schema, name, presets)));
+  const given = withoutMeasurements(name, reviewPresets(ledger, schema, name, presets));
   const number = given.hidden?.includes('number') ? String(given.values['number']) : '';
   const subject = number || (given.hidden?.includes('id') ? String(given.values['id'] ?? '') : '');
   const heading = () => pageHead(given.label ?? actionLabel(kind.name), {lead: subject});

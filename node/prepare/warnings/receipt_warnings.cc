@@ -1,17 +1,17 @@
 #include "node/prepare/warnings/receipt_warnings.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <ranges>
 #include <string>
-#include <string_view>
+#include <type_traits>
+#include <utility>
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
-#include "kimberlite/v1/state.pb.h"
 #include "node/facts/concerns/record_concerns.h"
 #include "node/facts/importer_report.h"
 #include "node/facts/parameters.h"
+#include "node/facts/rules_view.h"
 #include "node/facts/verdicts/import_receipt.h"
 #include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/steps.h"
@@ -85,9 +85,10 @@ void compare_parcels(const v1::CertificateRecord& certificate, const Received& r
                               ", but the certificate declares ", std::to_string(certificate.parcels()), "."})});
 }
 
-/// Compares a receipt for the whole shipment with the declaration.
+/// Compares all that has arrived with the declaration. If `asks_value` is set, the warning about a short receipt names
+/// the field of the value, so that a client asks for it instead of signing its default.
 void compare_shipment(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
-                      const Received& received, std::vector<EventWarning>& warnings) {
+                      const Received& received, std::vector<EventWarning>& warnings, bool asks_value = false) {
   if (compare_weight(state, now, certificate, received, warnings) && received.value_cents != 0 &&
       received.value_cents == certificate.value_cents()) {
     const std::string usd = format_hundredths(received.value_cents);
@@ -95,9 +96,22 @@ void compare_shipment(const StateReader& state, TimeMs now, const v1::Certificat
         {"value",
          {{"usd", usd}},
          concat({"The weight differs, but the received value still equals the declared value of US$ ", usd, "."})});
+    if (asks_value && received.weight_centicarats < certificate.weight_centicarats()) {
+      warnings.back().values.insert({{"field", "usd"}, {"remedy", "arrived"}});
+      warnings.back().text += " Give the value of the goods that arrived, because a later delivery adds its own.";
+    }
   }
   compare_value(certificate, received, warnings);
   compare_parcels(certificate, received, warnings);
+}
+
+void warn_of_unopened(const v1::CertificateRecord& certificate, std::int64_t stated_cents,
+                      std::vector<EventWarning>& warnings) {
+  if (certificate.has_declared_value() && certificate.value_cents() == 0 && stated_cents != 0)
+    warnings.push_back({"unopened",
+                        {},
+                        "The declared value cannot be decrypted, so this receipt states a new value. Check it against "
+                        "the printed certificate."});
 }
 
 void compare_with_ship_day(std::int32_t receipt_day, std::int32_t ship_day, std::vector<EventWarning>& warnings) {
@@ -114,12 +128,9 @@ template <typename Receipt>
 void compare_confirmation(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
                           const Receipt& receipt, std::vector<EventWarning>& warnings) {
   compare_with_ship_day(receipt.receipt_day(), certificate.ship_day(), warnings);
-  compare_shipment(state, now, certificate, received_in(receipt), warnings);
-  if (certificate.has_declared_value() && certificate.value_cents() == 0 && receipt.value_cents() != 0)
-    warnings.push_back({"unopened",
-                        {},
-                        "The declared value cannot be decrypted, so this receipt states a new value. Check it against "
-                        "the printed certificate."});
+  compare_shipment(state, now, certificate, received_in(receipt), warnings,
+                   !std::is_same_v<Receipt, v1::CorrectReceipt>);
+  warn_of_unopened(certificate, receipt.value_cents(), warnings);
 }
 
 void compare_exporter(const v1::CertificateRecord& certificate, const v1::ReceiptConfirm& receipt,
@@ -187,9 +198,35 @@ void check_supplement(const StateReader& state, TimeMs now, const v1::Certificat
   const Received total{late.weight_centicarats + certificate.received_centicarats(),
                        knows_value ? late.value_cents + certificate.received_value_cents() : 0,
                        late.parcels + certificate.received_parcels()};
-  compare_weight(state, now, certificate, total, warnings);
-  compare_value(certificate, total, warnings);
-  compare_parcels(certificate, total, warnings);
+  compare_shipment(state, now, certificate, total, warnings, true);
+  warn_of_unopened(certificate, late.value_cents, warnings);
+}
+
+/// Warns if a later delivery is worth more than the others have left of the declared value.
+void warn_of_excess_value(const StateReader& state, const v1::CertificateRecord& certificate, std::int64_t late_cents,
+                          std::vector<EventWarning>& warnings) {
+  const auto cents = remaining_value_cents(certificate);
+  const auto total = checked_add(certificate.received_value_cents(), late_cents);
+  // The rules accept no delivery without a value, so one cent always passes.
+  if (!cents || !total || late_cents <= std::max<std::int64_t>(*cents, 1)) return;
+  const std::string usd = format_hundredths(*total);
+  const std::string declared = format_hundredths(certificate.value_cents());
+  const std::string remaining = format_hundredths(*cents);
+  const auto [code, remedy] = [&]() -> std::pair<const char*, Remedy> {
+    if (*cents > 0)
+      return {"remaining", concat({"Give the remaining US$ ", remaining, ", unless the goods were revalued."})};
+    if (!facts::is_in_force(state, RulesFeature::kCorrections))
+      return {"nominal", "If the receipt's value already includes these goods, give US$ 0.01."};
+    return {"correct", "If the receipt's value already includes these goods, lower it first" +
+                           by_correction("correct.receipt") + ", or give US$ 0.01 for this delivery."};
+  }();
+  const Explanation parts(
+      concat({"The deliveries would add up to US$ ", usd, ", but the certificate declares US$ ", declared}), remedy);
+  warnings.push_back(
+      {kValueExceeds,
+       {{"usd", usd}, {"declared", declared}, {"remaining", remaining}, {"field", "usd"}, {"remedy", code}},
+       parts.text(),
+       parts});
 }
 
 /// Compares the receipt with the amended declaration, unless the amendment changes both.
@@ -254,6 +291,7 @@ void check_corrected_receipt(const StateReader& state, TimeMs now, const v1::Cer
   rest.set_received_centicarats(rest.received_centicarats() - delivery->weight_centicarats());
   rest.set_received_value_cents(std::max<std::int64_t>(rest.received_value_cents() - delivery->value_cents(), 0));
   rest.set_received_parcels(rest.received_parcels() - std::min(rest.received_parcels(), delivery->parcels()));
+  if (event.value_cents() > delivery->value_cents()) warn_of_excess_value(state, rest, event.value_cents(), warnings);
   check_supplement(state, now, rest, received_in(event), warnings);
 }
 
@@ -299,6 +337,11 @@ void warn_of_remaining_report(const StateReader& state, const v1::CorrectUndo& u
 
 }  // namespace
 
+std::optional<std::int64_t> remaining_value_cents(const v1::CertificateRecord& certificate) {
+  if (certificate.value_cents() == 0 || certificate.received_value_cents() == 0) return std::nullopt;
+  return certificate.value_cents() - certificate.received_value_cents();
+}
+
 void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event& event,
                           std::vector<EventWarning>& warnings) {
   const auto certificate_of = [&](const auto& receipt) {
@@ -324,9 +367,14 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
       compare_with_measurement(*certificate, event.receipt_confirm(), warnings);
       compare_confirmation(state, now, *certificate, event.receipt_confirm(), warnings);
     }
-  if (event.has_receipt_supplement())
-    if (const auto certificate = certificate_of(event.receipt_supplement()))
-      check_supplement(state, now, *certificate, received_in(event.receipt_supplement()), warnings);
+  if (const v1::ReceiptSupplement& late = event.receipt_supplement(); event.has_receipt_supplement())
+    if (const auto certificate = certificate_of(late)) {
+      // The rules refuse a repeated delivery, and any delivery for a complete receipt, with better advice.
+      if (certificate->state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT &&
+          std::ranges::count(certificate->supplements(), late.id()) == 0)
+        warn_of_excess_value(state, *certificate, late.value_cents(), warnings);
+      check_supplement(state, now, *certificate, received_in(late), warnings);
+    }
   if (v1::ReceiptRecordPrinted receipt; event.other().UnpackTo(&receipt))
     if (const auto certificate = certificate_of(receipt)) {
       warn_of_withdrawal(*certificate, warnings);

@@ -2,14 +2,25 @@
 // state reader is.
 #pragma once
 
+#include <cstdint>
+#include <optional>
+#include <string_view>
 #include <vector>
 
 #include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/state.pb.h"
 #include "node/prepare/warnings/warnings.h"
 #include "proto/base/types.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::prepare {
+
+/// The warning that a certificate's deliveries would be worth more than it declares.
+inline constexpr std::string_view kValueExceeds = "value_exceeds";
+
+/// Returns the declared value minus that of all deliveries so far, which can be negative. Returns nullopt if there is
+/// no receipt, or if a confidential value was not revealed.
+std::optional<std::int64_t> remaining_value_cents(const v1::CertificateRecord& certificate);
 
 /// Appends the warnings about a completed acknowledgement, confirmation, supplement or recorded receipt. The figures
 /// are not compared if `state` lacks the certificate.

@@ -82,3 +82,40 @@ test('at a node that cannot read the price, a weight is corrected without it', a
   assert.match(await officer.review({[weight]: '890'}), /1 change/);
   await officer.sign();
 });
+
+test('two deliveries add up to the declared value', async () => {
+  const [short, whole] = ['IN-0000071', 'IN-0000072'];
+  for (const number of [short, whole]) {
+    issue(number, 'BW', goods('900.00'));
+    send('IN', {action: 'cert.ship', number});
+  }
+  const start = async (number, event, fields) => {
+    await officer.open(`certificate/${number}`);
+    await browser.act(event);
+    await officer.fill({parcels: '1', ...fields});
+    await browser.press('Continue');
+  };
+  const sign = async () => {
+    await browser.click('.review button.primary');
+    await browser.waitFor('the review is gone', 'return !document.querySelector(".review")');
+  };
+  await officer.signIn('BW');
+  await start(short, 'receipt.confirm', {weight_centicarats: '600'});
+  await browser.see('Enter the value of the goods that arrived');
+  await officer.review({value_cents: '5000', cause: 'a parcel is missing'});
+  await sign();
+  await start(short, 'receipt.supplement', {weight_centicarats: '300', id: 'REST'});
+  await browser.see('3,000.00');
+  await sign();
+
+  send('BW', {action: 'receipt.confirm', number: whole, carats: '600.00', parcels: 1});
+  await start(whole, 'receipt.supplement', {weight_centicarats: '300', value_cents: '3000', id: 'REST'});
+  await browser.see('would add up to 11,000.00 US dollars');
+  await browser.click('form.event a[href*="kind=receipt"]');
+  await browser.find('main [name=cause]');
+  await officer.review({value_cents: '5000'});
+  await officer.sign();
+  await start(whole, 'receipt.supplement', {weight_centicarats: '300', id: 'REST'});
+  await browser.see('3,000.00');
+  await sign();
+});

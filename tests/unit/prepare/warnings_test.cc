@@ -127,9 +127,11 @@ TEST(Warnings, AddSupplementToEarlierReceipt) {
                          test::with(test::supplement(test::kNumber, weight), {{"usd", usd}, {"parcels", parcels}}));
   };
   EXPECT_EQ(warned(kHalf), "");
-  EXPECT_EQ(warned(kHalf - 100'00), "less");
-  EXPECT_EQ(warned(10 * kHalf), "more");
-  EXPECT_EQ(warned(kHalf, "5000000.00"), "value_differs");
+  EXPECT_EQ(warned(kHalf - 100'00, "490000.00"), "less");
+  EXPECT_EQ(warned(kHalf - 100'00), "less value");
+  EXPECT_EQ(warned(10 * kHalf), "more value");
+  EXPECT_EQ(warned(kHalf, "500000.01"), "value_exceeds");
+  EXPECT_EQ(warned(kHalf, "5000000.00"), "value_exceeds value_differs");
   EXPECT_EQ(warned(kHalf, "500000.00", 2), "parcels");
 }
 

@@ -40,6 +40,12 @@ export const warningTexts = {
   doubt_less: 'The weight is {less} carats less than declared.',
   doubt_more: 'The weight is {more} carats more than declared.',
   doubt_value: 'The weight differs, but the value received is still the same as the declared value ({usd} US dollars).',
+  doubt_value_arrived: 'Enter the value of the goods that arrived, because a later delivery adds its own.',
+  doubt_value_exceeds: 'The deliveries would add up to {usd} US dollars, but the certificate declares {declared}.',
+  doubt_value_exceeds_remaining: 'Enter the remaining {remaining} US dollars, unless the goods were revalued.',
+  doubt_value_exceeds_nominal: 'If the receipt’s value already includes these goods, enter one cent.',
+  doubt_value_exceeds_correct:
+      'If the receipt’s value already includes these goods, correct it first, or enter one cent for this delivery.',
   doubt_weight_copied:
       'No weight was entered, so the declared weight will be signed as the weight that arrived. Enter the weight ' +
       'that was measured.',

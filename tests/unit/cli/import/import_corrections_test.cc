@@ -73,7 +73,7 @@ TEST_F(ImportAfterCorrection, DoesNotCountAnUndoneSupplementAgain) {
   ship_with_corrections();
   const std::string supplement =
       line_of("receipt.supplement", kExport, R"(,"id":"S-1","carats":"2.00","usd":"1.00","parcels":1)");
-  enter(receipt("5.00") + supplement);
+  enter(with_cause("receipt.confirm", kExport, R"(,"carats":"5.00","usd":"50.00")") + supplement);
   enter(undo("receipt") + receipt("5.00"));
   EXPECT_THAT(repeat(supplement), testing::HasSubstr("BW-0000001-C1 undid"));
 }
