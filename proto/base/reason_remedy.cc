@@ -28,8 +28,8 @@ std::string_view reason_remedy(Reason reason) {
     case Reason::TOO_MANY_EVENTS:
       return "Send between 1 and 256 events in each envelope.";
     case Reason::MALFORMED_NUMBER:
-      return "Check the number. A certificate number looks like BW-0002601, and a technical certificate number like "
-             "IN-T000017. If a printed number has only digits, put the exporter's code before it. If it has another "
+      return "Check the number. A certificate number looks like BW-0002601. "
+             "If a printed number has only digits, put the exporter's code before it. If it has another "
              "form, do not change it or release the goods, and contact the exporting authority and the Chair.";
     case Reason::WRONG_NETWORK:
       return "Check that the node, the genesis file and any signed data all belong to the same network.";
@@ -137,7 +137,8 @@ std::string_view reason_remedy(Reason reason) {
     case Reason::CO_APPROVAL_MISSING:
       return "Wait until an expert named in the measure has co-approved the export.";
     case Reason::CERT_EXPIRED:
-      return "If the goods left in time, give ship_date and late_cause. Otherwise record the expiry, and issue a new "
+      return "If the goods left in time, give the date and the reason for the delay (ship_date and late_cause). "
+             "Otherwise record the expiry, and issue a new "
              "certificate.";
     case Reason::NOT_EXPIRED:
       return "Wait until the day after the expiry date.";

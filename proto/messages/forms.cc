@@ -36,6 +36,7 @@ struct TextForm {
   bool (*holds)(std::string_view);
   Reason reason;
   std::string_view expected;
+  std::string_view remedy = {};  ///< Empty if the general remedy of the reason fits.
 };
 
 constexpr std::array kTextForms{
@@ -47,7 +48,9 @@ constexpr std::array kTextForms{
     TextForm{Form::RECORD_ID, is_record_id, Reason::FIELD_OUT_OF_RANGE,
              "an id of at most 32 letters, digits and hyphens"},
     TextForm{Form::TECHNICAL_NUMBER, is_technical_number, Reason::MALFORMED_NUMBER,
-             "a technical certificate number such as IN-T000017"},
+             "a technical certificate number such as IN-T000017",
+             "This is the ledger's reference for the return: the importer's prefix, -T and six digits. If the document "
+             "has another number or none, choose an unused reference, and put the printed number in the reason."},
     TextForm{Form::SOURCE_NUMBER, is_holder_code, Reason::MALFORMED_NUMBER,
              "a certificate number or the name of a lot of opening stock"},
     TextForm{Form::HS_CODE, is_hs_code, Reason::FIELD_OUT_OF_RANGE, "an HS code of six digits"},
@@ -205,7 +208,9 @@ Fault check_text(const FieldCheck& check, const std::string& value, bool optiona
       !(option.as_printed() ? is_certificate_number(value) : is_certificate_id(value)))
     return fault(Reason::MALFORMED_NUMBER, invalid_number_message(value));
   if (check.written != nullptr && !check.written->holds(value))
-    return fault(check.written->reason, quoted_excerpt(value).append(" is not ").append(check.written->expected));
+    return fault(
+        check.written->reason,
+        Explanation(quoted_excerpt(value).append(" is not ").append(check.written->expected), check.written->remedy));
   return {};
 }
 

@@ -139,6 +139,8 @@ std::string with_commands(std::string message) {
       {"(ban_exception)", "(--ban-exception)"},
       {"(resolution)", "(--resolution)"},
       {"(decision)", "(--decision)"},
+      {"(revive)", "(--revive)"},
+      {"(keep_totals)", "(--keep-totals)"},
       {"(with_receipt)", "(--with-receipt)"},
       {"(receipt_date and late_cause)", "(--receipt-date and --late-cause)"},
       {"(ship_date and late_cause)", "(--ship-date and --late-cause)"},

@@ -72,6 +72,7 @@ function eventAdvice(name: string, refusal: RefusalJson): string|undefined {
     return translate('refused_past_shipment');
   if (name === 'cert.record') return recordingAdvice(refusal);
   if (name === 'incident.report' && reason === 'MALFORMED_NUMBER') return translate('incident_refused_number');
+  if (reason === 'MALFORMED_NUMBER' && field === 'tech') return translate('hint_tech');
   // An importer cannot choose the number of the certificate that it is shown.
   return reason === 'DUPLICATE_NUMBER' && field.endsWith('cause') ? translate('twice_cause') : undefined;
 }
@@ -116,7 +117,7 @@ export function fieldErrorOf(error: unknown, controls: Record<string, HTMLElemen
   return {
     control,
     message: (isOutOfRange && optionalText(`malformed_${subject}`)) || message,
-    detail: withoutEventNames(detail.join(' ')).replace(/ \(\w+_cause\)/, ''),
+    detail: withoutEventNames(detail.join(' ')).replace(/ \((\w+_cause|revive|keep_totals)\)/, ''),
     remedy: remedyLink(error),
     spansFields: error instanceof Refusal && ['SOURCE_OVERDRAWN', 'TOO_COSTLY'].includes(error.reason)
   };

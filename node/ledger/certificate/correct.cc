@@ -30,11 +30,12 @@ std::int64_t correction_base_weight(const Context& context, const v1::Certificat
 Result<void> check_correction(const Context& context, const v1::CertificateRecord& certificate,
                               const v1::CertificateCorrect& event) {
   TRY(require_state(context, certificate));
-  if (!certificate.printed_number().empty())
-    return fail(
-        Reason::CORRECTION_NOT_ALLOWED, "number", "the importer recorded this certificate from paper",
-        "Ask the importing office to amend its record (event cert.amend_record), or contest it (event cert.contest).");
   const bool has_other_way = context.has(RulesFeature::kCorrections);
+  if (!certificate.printed_number().empty())
+    return fail(Reason::CORRECTION_NOT_ALLOWED, "number", "the importer recorded this certificate from paper",
+                concat({"Ask the importing office to amend its record (event ",
+                        has_other_way ? "correct.certificate" : "cert.amend_record",
+                        "), or contest it (event cert.contest)."}));
   const Remedy other_way = "To make this correction, change the details" + by_correction("correct.certificate") + ".";
   if (certificate.basis() != v1::BASIS_PRODUCTION)
     return fail(Reason::CORRECTION_NOT_ALLOWED, "number",

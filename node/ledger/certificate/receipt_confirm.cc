@@ -87,7 +87,11 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   if (context.signer.party() != certificate.importer() && is_unconnected(context, certificate.importer()))
     return fail(Reason::NOT_CONNECTED, "number",
                 concat({"the importer, ", certificate.importer(), ", does not use this ledger"}),
-                "Record its import confirmation instead (event receipt.record).");
+                "Record its import confirmation instead (event receipt.record)." +
+                    (context.has(RulesFeature::kCorrections)
+                         ? " If the goods went to another participant, change the importer" +
+                               by_correction("correct.certificate") + "."
+                         : Remedy::none()));
   TRY(require_named_office(context.signer, event.body()));
   const std::string causes = stored_sentences::join_causes(event.cause(), event.late_cause());
   if (context.has(RulesFeature::kCorrections) && certificate.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY) {

@@ -82,7 +82,14 @@ Result<v1::CertificateRecord> load_as_importer(const Context& context, std::stri
     TRY(require_importing_office(context.signer));
     return certificate;
   }
-  if (is_unconnected(context, certificate->importer())) return load_as_exporter(context, number);
+  if (is_unconnected(context, certificate->importer())) {
+    Result<v1::CertificateRecord> on_behalf = load_as_exporter(context, number);
+    if (!on_behalf && on_behalf.error().field == "number" && context.has(RulesFeature::kCorrections))
+      on_behalf.error().message.add_remedy(concat({"The certificate is addressed to ", certificate->importer(),
+                                                   ". If that is wrong, ", certificate->exporter(), " can change it"}) +
+                                           by_correction("correct.certificate") + ".");
+    return on_behalf;
+  }
   return fail(Reason::NOT_IMPORTING_AUTHORITY, "number",
               concat({"this event must be signed by an office of the importer, ", certificate->importer(), ", not by ",
                       context.signer.party()}));

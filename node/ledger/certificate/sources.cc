@@ -53,13 +53,32 @@ Result<OriginSet> draw_lot(Context& context, v1::LotRecord lot, const v1::Source
   return origins_of(lot);
 }
 
+std::string advice_on_unconfirmed(const Context& context, const v1::CertificateRecord& import) {
+  switch (import.state()) {
+    case v1::CERTIFICATE_STATE_SHIPPED:
+    case v1::CERTIFICATE_STATE_ARRIVED:
+    case v1::CERTIFICATE_STATE_HELD:
+      return "Use another source or, if you have received and accepted these goods, confirm their receipt first.";
+    case v1::CERTIFICATE_STATE_SEIZED:
+      return "Use another source, or release the goods (event seizure.release) and confirm their receipt first.";
+    case v1::CERTIFICATE_STATE_REPLACED:
+      return concat({"Use its replacement, ", import.replaced_by(), "."});
+    case v1::CERTIFICATE_STATE_FORFEITED:
+      return concat({"Forfeited goods get no receipt. ",
+                     context.has(RulesFeature::kCorrections) ? "A" : "From rules version 5, a",
+                     " motion can add them to your stock (event stock.add). Then name that lot as the source."});
+    default:
+      return "Check the number, or use another source. No receipt can be confirmed in this state.";
+  }
+}
+
 Result<OriginSet> draw_import(Context& context, v1::CertificateRecord import, const v1::Source& source, StockUse use) {
   if (import.state() != v1::CERTIFICATE_STATE_CONFIRMED && import.state() != v1::CERTIFICATE_STATE_CONFIRMED_SHORT)
     return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
                 concat({"the source ", source.number(), " is ", state_label(import.state()),
                         ", but its receipt must be confirmed before the goods can be ",
                         use == StockUse::kReexport ? "re-exported" : "written off"}),
-                "Use another source or, if you have received and accepted these goods, confirm their receipt first.");
+                advice_on_unconfirmed(context, import));
   const std::int64_t balance = remaining_centicarats(import);
   TRY(require_drawable(context, import.importer(), balance, source));
   if (import.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY)

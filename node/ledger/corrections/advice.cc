@@ -116,6 +116,10 @@ Remedy correction_advice(const Context& context, const EventContent& event, cons
   if (const auto* receipt = dynamic_cast<const v1::CorrectReceipt*>(event.message);
       receipt != nullptr && receipt->keep_totals() && receipt->parcels() == 0 && error.field == "parcels")
     return "If the delivery was only part of a parcel, give 1. The receipt's total does not change.";
+  // Undoing a step takes from sources or notes only if it revives the certificate.
+  if (name == "correct.undo" && (error.field == "sources" || error.field == "notes"))
+    return concat({"To give it other ", error.field, ", change the details"}) + by_correction("correct.certificate") +
+           " and revive the certificate in the same step" + in_field("revive") + ".";
   if (name.starts_with("correct.")) return {};
   if (reason == Reason::SOURCE_OVERDRAWN && !proposes_correction(*event.message))
     return "If the source's own weight is wrong, correct it first" +

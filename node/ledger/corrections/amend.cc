@@ -52,7 +52,8 @@ Result<void> check_applicable_fields(const v1::CertificateRecord& certificate, c
 
 Result<void> require_amendable(const v1::CertificateRecord& certificate) {
   if (holds_its_sources(certificate)) return {};
-  Remedy advice = "If that is a mistake, undo it first" + by_correction("correct.undo") + ".";
+  Remedy advice = "If that is a mistake, undo it first" + by_correction("correct.undo") + ", or in the same step" +
+                  in_field("revive") + ".";
   if (!certificate.replaced_by().empty()) advice = concat({"Correct ", certificate.replaced_by(), " instead."});
   return fail(Reason::WRONG_STATE, "number",
               concat({"the certificate is ", state_label(certificate.state()), ", so its details cannot be changed"}),

@@ -34,8 +34,8 @@ Result<int> position_of_delivery(const v1::CertificateRecord& certificate, const
                 "It is older than rules version 5, or an office's check replaced it. Omit this field, and give the "
                 "totals of the receipt.");
   return fail(Reason::NOT_FOUND, "supplement", concat({"the receipt has no supplement ", id}),
-              "Check the id, which the certificate's record lists. To split a new delivery off the first one, also set "
-              "keep_totals.");
+              "Check the id, which the certificate's record lists. To split a new delivery off the first one, also "
+              "keep the totals (keep_totals).");
 }
 
 /// Replaces the part `from` of the receipt's totals with `to`.

@@ -135,7 +135,8 @@ Result<bool> CertificateChange::move_sources() {
   return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
               concat({"a re-export must name all origins of its sources, but the list lacks ", lacking.to_string()}),
               is_amended_ ? "Add that to the origins, or correct the source first."
-                          : "Revive the certificate with all its origins" + by_correction("correct.certificate") + ".");
+                          : "Add that to the origins" + by_correction("correct.certificate") +
+                                " and revive the certificate in the same step" + in_field("revive") + ".");
 }
 
 Result<bool> CertificateChange::move_notes() {
@@ -183,11 +184,12 @@ Result<void> CertificateChange::settle_receipt() {
         concat({"the date is after the receipt on ", format_date(after_.receipt_day())}),
         "If the receipt's date is wrong too, it must be changed first" + by_correction("correct.receipt") + ".");
   if (received < used_centicarats(after_))
-    return fail(Reason::SOURCE_OVERDRAWN, "weight_centicarats",
-                concat({describe_use(after_), " from this receipt, so it cannot be lowered to ",
-                        format_hundredths(received), " ct"}),
-                concat({"An office of ", actor(Side::kImporter), " must first "}) + advice_on_use(after_) +
-                    " If the goods only arrived on another day, name that supplement and set keep_totals instead.");
+    return fail(
+        Reason::SOURCE_OVERDRAWN, "weight_centicarats",
+        concat({describe_use(after_), " from this receipt, so it cannot be lowered to ", format_hundredths(received),
+                " ct"}),
+        concat({"An office of ", actor(Side::kImporter), " must first "}) + advice_on_use(after_) +
+            " If the goods only arrived on another day, name that supplement and keep the totals (keep_totals).");
   const bool has_new_weight =
       received != before_.received_centicarats() || after_.weight_centicarats() != before_.weight_centicarats();
   if (Result<void> fits = require_no_excess(context_, after_, received); !fits && has_new_weight) {

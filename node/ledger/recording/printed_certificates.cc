@@ -48,6 +48,10 @@ Error with_advice_for_copy(Error error) {
   error.message.add_remedy(
       "If the entry matches the certificate, do not change it. Do not release the goods, and contact the exporting "
       "authority.");
+  if (error.reason == Reason::PREFIX_MISMATCH)
+    error.message.add_remedy(
+        "If it uses a further prefix, a motion can list it again with that prefix (event "
+        "participant.add_unconnected).");
   return error;
 }
 
@@ -66,7 +70,8 @@ Result<void> check_recordable_exporter(const Context& context, const std::string
   const auto exporter = context.transaction.find<v1::ParticipantRecord>(code);
   if (!exporter)
     return fail(Reason::NOT_A_PARTICIPANT, "exporter", concat({code, " is not listed as a participant"}),
-                "Check the code. If it takes part in the scheme, a motion must list it first (event "
+                "Check the code. If it is only the prefix of another participant, give that exporter. If it takes part "
+                "in the scheme, a motion must list it first (event "
                 "participant.add_unconnected).");
   const bool used_paper = exporter->connected_ms() != 0;
   if (has_recordable_certificates(context, *exporter) || (used_paper && deadline == Deadline::kWaived)) return {};

@@ -85,7 +85,11 @@ Result<void> apply(Context& context, const v1::PrefixRegister& event) {
   if (!is_member(context, event.participant()))
     return fail(Reason::NOT_A_PARTICIPANT, "participant",
                 concat({event.participant(), " is not currently a participant"}), "Name a current participant.");
-  TRY(require_connected(context, event.participant(), "participant"));
+  if (is_unconnected(context, event.participant()))
+    return fail(Reason::NOT_CONNECTED, "participant",
+                concat({event.participant(), " is not connected to this ledger, so it cannot agree to a prefix"}),
+                "Propose a motion that lists it again with this prefix, and with its present details and date of "
+                "admission (event participant.add_unconnected). It keeps its other prefixes.");
   const bool own = signed_by_root_of(context, event.participant());
   if (!own && !require_impartial_chair(context, event.participant()))
     return refuse_signer(context.signer, concat({"the root key of ", event.participant(), " or of the Chair"}));

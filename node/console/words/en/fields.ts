@@ -217,7 +217,8 @@ export const fieldTexts = {
   field_subject: 'Matter to decide',
   field_target: 'Country concerned',
   field_tech: 'Number of the technical certificate',
-  hint_tech: 'A technical certificate accompanies returned goods. Example number: IN-T000017.',
+  hint_tech: 'A technical certificate accompanies returned goods. Example number: IN-T000017. If the document has ' +
+      'another number or none, choose an unused one of this form, and put the printed number in the reason.',
   field_terms: 'Terms of reference',
   field_territories: 'Other territories of the participant',
   field_territory: 'Territory',
