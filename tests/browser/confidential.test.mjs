@@ -329,6 +329,10 @@ test('an unchecked value is counted, and a restated weight stands apart from the
   await see('restated from 3000.00 to 2900.00 carats');
   await sign();
 
+  await open('table/totals?participant=BW&flow=export');
+  assert.match(await see('With adjustments: late entries'), /2,900\.00\s+176,000\.00\s+with adjustments/);
+  assert.match(office.kimberlite('query', 'totals'), /adjusted 176,000\.00/);
+
   office.kimberlite('clock', 'advance', '2008-06-01T08:00:00Z');
   await open('figures?list=published&year=2007');
   assert.match(

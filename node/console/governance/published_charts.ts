@@ -1,7 +1,7 @@
 // The published statistics of the selected participant and year, as charts and a table. Each figure links to a narrower
 // selection, down to the reports of one participant for one year.
 import {isConfidential} from '../api/confidentiality';
-import {Row, Selected, tablePage, withQuery} from '../api/ledger';
+import {AnyTable, Row, Selected, tablePage, withQuery} from '../api/ledger';
 import {Bar, bars, largestBars, notReported} from '../charts/chart';
 import {Standing, statusLegend, statusText} from '../tables/table_cells';
 import {csvButton} from '../tables/table_view';
@@ -13,7 +13,7 @@ import {carats, dollars, language, periodName, translate, translateCount} from '
 import {labelOf} from './cells';
 import {Context} from './context';
 import {certificatesBehind, reportsBehind} from './figure_records';
-import {Apart, apartIn, Figure, figureOf, periodsOf, quantities, Quantity} from './published_figures';
+import {Figure, figureOf, periodsOf, quantities, Quantity} from './published_figures';
 import {selectionName} from './selection';
 
 /// A year or a participant within the selection.
@@ -46,14 +46,13 @@ export class PublishedCharts {
     const {participant, year} = this.selection;
     const table = card(selectionName(this.context, this.selection), this.table());
     if (this.rows.length === 0) return table;
-    const statuses =
-        this.rows.flatMap((row) => quantities.map((quantity) => this.shownStanding(figureOf([row], quantity))));
-    const hasApart = this.rows.some((row) => quantities.some((quantity) => Object.keys(apartIn(row, quantity)).length));
+    const figures = this.rows.flatMap((row) => quantities.map((quantity) => figureOf([row], quantity)));
     return [
       participant && year ? null :
                             h('div', {class: 'published-charts'}, quantities.map((quantity) => this.chart(quantity))),
-      table, h('p', {class: 'soft'}, translate('published_legend')), statusLegend(statuses),
-      hasApart ? h('p', {class: 'soft'}, translate('total_apart_text')) : null
+      table, h('p', {class: 'soft'}, translate('published_legend')),
+      statusLegend(figures.map((one) => this.shownStanding(one))),
+      figures.some(({isAdjusted}) => isAdjusted) ? h('p', {class: 'soft'}, translate('total_adjusted_text')) : null
     ];
   }
 
@@ -136,20 +135,19 @@ export class PublishedCharts {
   }
 
   /// Returns the lines about a figure's value. `row` is its only row, unless the figure adds up several.
-  private valueLines(figure: Figure, quantity: Quantity, row: Row<'published'>|undefined): string[] {
+  private valueLines(figure: Figure, quantity: Quantity, row: Row<AnyTable>|undefined): string[] {
     const standing = this.shownStanding(figure);
-    const {value, reportedCenticarats} = row ? apartIn(row, quantity) : {} as Apart;
-    const withStatus = (text: string) => [text, statusText(standing)].filter(Boolean).join(' · ');
     if (figure.cents !== undefined) {
+      const restated = row?.[`reported_${quantity.replace(/ed$/, '')}_centicarats`];
+      const valued = row?.[`${quantity}_part_centicarats`];
       return [
-        withStatus(dollars(figure.cents)),
-        reportedCenticarats === undefined ? '' : translate('published_restated', {carats: carats(reportedCenticarats)})
+        [dollars(figure.cents), figure.isAdjusted && translate('total_adjusted'), statusText(standing)]
+            .filter(Boolean)
+            .join(' · '),
+        valued === undefined || valued === figure.centicarats ? '' :
+                                                                translate('published_valued', {carats: carats(valued)}),
+        restated === undefined ? '' : translate('published_restated', {carats: carats(restated)})
       ];
-    }
-    if (value) {
-      const amounts = {usd: dollars(value.cents), carats: carats(value.centicarats)};
-      return [withStatus(
-          translate(value.centicarats === undefined ? 'published_apart' : 'published_apart_for', amounts))];
     }
     const why = standing.status === 'held_back' || standing.status === 'partial' ? `total_${standing.status}` as const:
         row ? 'total_not_reported' :

@@ -1,6 +1,6 @@
 // Adds up rows of the table `published`, and tells a missing or incomplete figure from a real one.
-import {ColumnName, Row} from '../api/ledger';
-import {asStatus, Standing, standingIn} from '../tables/table_cells';
+import {Row} from '../api/ledger';
+import {adjustedCents, asStatus, Standing, standingIn} from '../tables/table_cells';
 
 /// The prefixes of the table's columns.
 export const quantities = ['mined', 'exported', 'imported'] as const;
@@ -10,6 +10,7 @@ export type Quantity = typeof quantities[number];
 export interface Figure extends Standing {
   centicarats: number|undefined;  ///< undefined if no row reports the quantity
   cents: number|undefined;        ///< undefined unless every row that reports the quantity has its value
+  isAdjusted: boolean;            ///< true if the value includes changes or goods of other periods
   reporters: number;              ///< the number of rows that report the quantity
   isIncomplete: boolean;          ///< true if a weight or a value covers only a part of its year
 }
@@ -45,34 +46,16 @@ function coversYear(row: Row<'published'>, quantity: Quantity): boolean {
 export function figureOf(rows: Row<'published'>[], quantity: Quantity): Figure {
   const [weight, value] = [`${quantity}_centicarats`, `${quantity}_cents`] as const;
   const reporting = rows.filter((row) => row[weight] !== undefined || row[value] !== undefined);
-  const valuesOf = (column: ColumnName<'published'>) => reporting.flatMap((row) => row[column] ?? []).map(Number);
+  const cents = reporting.flatMap((row) => row[value] ?? adjustedCents(row, value) ?? []).map(Number);
   const sumOf = (values: number[]) => values.length > 0 ? values.reduce((sum, one) => sum + one) : undefined;
   const statuses = new Set(reporting.map((row) => row[`${quantity}_status`]));
   return {
-    centicarats: sumOf(valuesOf(weight)),
-    cents: valuesOf(value).length === reporting.length ? sumOf(valuesOf(value)) : undefined,
+    centicarats: sumOf(reporting.flatMap((row) => row[weight] ?? []).map(Number)),
+    cents: cents.length === reporting.length ? sumOf(cents) : undefined,
+    isAdjusted: reporting.some((row) => adjustedCents(row, value) !== undefined),
     status: statuses.size === 1 ? asStatus([...statuses][0]) : undefined,
     unchecked: sumOf(reporting.map((row) => standingIn(row, `${quantity}_`).unchecked)) ?? 0,
     reporters: reporting.length,
     isIncomplete: reporting.some((row) => !coversYear(row, quantity))
-  };
-}
-
-/// What a row shows apart from its figure, because it describes other shipments.
-export interface Apart {
-  /// A public value that does not belong to the figure's weight, with the weight that it belongs to if that is known.
-  value?: {cents: number, centicarats: number|undefined};
-  reportedCenticarats?: number;  ///< the weight in the latest reports, if the value belongs to another
-}
-
-export function apartIn(row: Row<'published'>, quantity: Quantity): Apart {
-  if (quantity === 'mined') return {};
-  const numberIn = (column: ColumnName<'published'>) => row[column] === undefined ? undefined : Number(row[column]);
-  const cents = numberIn(`${quantity}_part_cents`);
-  const reportedCenticarats = numberIn(`reported_${quantity === 'exported' ? 'export' : 'import'}_centicarats`);
-  const isComplete = ['proven', 'reported'].includes(String(row[`${quantity}_status`]));
-  return {
-    ...cents !== undefined && isComplete ? {value: {cents, centicarats: numberIn(`${quantity}_part_centicarats`)}} : {},
-    ...reportedCenticarats === undefined ? {} : {reportedCenticarats}
   };
 }

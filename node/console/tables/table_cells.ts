@@ -51,6 +51,14 @@ export function standingIn(row: Row<AnyTable>, prefix: string): Standing {
   return {status: asStatus(row[`${prefix}status`]), unchecked: Number(row[`${prefix}unchecked_entries`] ?? 0)};
 }
 
+/// Returns the complete total to show in an empty `column` of dollars. Such a total is in another column, because late
+/// changes or earlier quarters separate it from the row's goods.
+export function adjustedCents(row: Row<AnyTable>, column: string): number|undefined {
+  const prefix = /^(\w*)cents$/.exec(column)?.[1];
+  if (!['proven', 'reported'].includes(String(row[`${prefix}status`]))) return undefined;
+  return row[prefix ? `${prefix}part_cents` : 'proven_cents'] as number | undefined;
+}
+
 /// Returns true for a row of `totals` that only belongs to a span. The span's last quarter has its total and its count
 /// of unchecked values.
 const isInsideSpan = (row: Row<AnyTable>) => row['to_quarter'] !== undefined && row['to_quarter'] !== row['quarter'];
@@ -100,8 +108,7 @@ export function missingDollars(name: string, columns: string[]): Missing {
     if (columns.includes('rows')) return translate('total_no_sum');  // a sum has lost the statuses of its rows
     const status = asStatus(row[`${what}status`] ?? 'held_back');
     if (columns.includes(`${what}status`) && !row[`${what}status`]) return translate('total_not_reported');
-    const isApart = row[`${what}part_cents`] !== undefined || row['proven_cents'] !== undefined;
-    if (isApart && (status === 'proven' || status === 'reported')) return translate('total_apart');
+    if (adjustedCents(row, column) !== undefined) return translate('total_adjusted');
     return translate(
         status === 'held_back'   ? 'total_held_back' :
             status === 'partial' ? 'total_partial' :
@@ -117,7 +124,7 @@ export function tableLegend(rows: Row<AnyTable>[], columns: string[], missing: M
   if (texts.has(translate('total_held_back'))) marks.push({status: 'held_back', unchecked: 0});
   return [
     texts.has(translate('confidential_short')) ? h('p', {class: 'soft'}, translate('confidential_cells')) : null,
-    texts.has(translate('total_apart')) ? h('p', {class: 'soft'}, translate('total_apart_text')) : null,
+    texts.has(translate('total_adjusted')) ? h('p', {class: 'soft'}, translate('total_adjusted_text')) : null,
     texts.has(translate('total_no_sum')) ? h('p', {class: 'soft'}, translate('total_no_sum_text')) : null,
     statusLegend(marks)
   ];

@@ -16,7 +16,7 @@ import {saveFile} from '../ui/save_file';
 import {Column, dataTable} from '../ui/table';
 import {actionLabel, amount, capitalized, day, dutyHeading, moment, participantName, translate, translateName} from '../words/words';
 
-import {isStatusColumn, Missing, missingDollars, reportedFigure, statusCell, unreportedText, withoutPlaceholders} from './table_cells';
+import {adjustedCents, isStatusColumn, Missing, missingDollars, reportedFigure, statusCell, unreportedText, withoutPlaceholders} from './table_cells';
 
 const unitOf = (column: string) => /^(?:(.+?)_)??(?:(?:weight|value)_)?(centicarats|cents)$/.exec(column);
 
@@ -90,6 +90,8 @@ function cell(row: Row<AnyTable>, column: string, style: CellStyle): Child {
   const value = row[column];
   if (value === undefined) {
     const why = style.missing?.(row, column) || unreportedText(style.table, row, column);
+    const adjusted = adjustedCents(row, column);
+    if (why && adjusted !== undefined) return [amount(adjusted), h('small', {}, why)];
     return why ? h('span', {class: 'soft'}, why) : null;
   }
   const status = style.missing && isStatusColumn(column) && statusCell(row, column);

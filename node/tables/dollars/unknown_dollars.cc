@@ -1,9 +1,14 @@
 #include "node/tables/dollars/unknown_dollars.h"
 
+#include <absl/strings/numbers.h>
+
 #include <algorithm>
+#include <cstdint>
+#include <optional>
 #include <string>
 
 #include "node/tables/named_cells.h"
+#include "proto/base/decimal.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -24,15 +29,15 @@ constexpr UnknownCause kHeldBackCause{
     "corrections of another quarter, or could not be decrypted. Any total that was proven remains in the table "
     "proven_totals."};
 constexpr UnknownCause kInSpanCause{"in span", "in span: these dollars are proven only together with other quarters."};
-constexpr UnknownCause kApartCause{
-    "see apart",
-    "see apart: late entries, corrections or earlier quarters separate the proven dollars from this row's goods. They "
-    "are in a later column, with the carats that they belong to."};
+constexpr UnknownCause kAdjustedCause{
+    "adjusted",
+    "adjusted: late entries and corrections count in the period in which they were made, and a total can include "
+    "earlier quarters. Later columns have the quarters and carats that these dollars belong to."};
 constexpr UnknownCause kIncompleteCause{
     "incomplete", "incomplete: the proven total lacks values that were not encrypted to the participant."};
 constexpr UnknownCause kNoSumCause{
     "no sum",
-    "no sum: some of the rows have no such dollars, for example because they are held back or shown apart. To see each "
+    "no sum: some of the rows have no such dollars, for example because they are held back or adjusted. To see each "
     "row's cause, omit sums."};
 constexpr UnknownCause kNotComparedCause{
     "unknown", "unknown: the quarter has a value that you cannot read here, or it precedes the ledger."};
@@ -73,6 +78,14 @@ bool has_goods_for(const NamedRow& row, std::string_view prefix) {
   return false;
 }
 
+/// Returns the published total that the row has instead of the dollars in `column`, whose name ends with "cents".
+std::optional<std::int64_t> adjusted_cents(const NamedRow& row, std::string_view column) {
+  const std::string prefix(column.substr(0, column.rfind("cents")));
+  std::int64_t cents = 0;
+  if (!absl::SimpleAtoi(row.text(prefix.empty() ? "proven_cents" : prefix + "part_cents"), &cents)) return std::nullopt;
+  return cents;
+}
+
 /// Returns why the row's cell in `column` is NULL, or null if the cell is not an unknown amount of dollars.
 const UnknownCause* cause_of_null(std::string_view table, const NamedRow& row, std::string_view column) {
   if (table == "reported" && row.text("what").ends_with("_usd"))
@@ -86,10 +99,8 @@ const UnknownCause* cause_of_null(std::string_view table, const NamedRow& row, s
   if (has_statuses && row.find("rows") != nullptr && prefix != "ledger_")
     return has_goods_for(row, prefix) ? &kNoSumCause : nullptr;
   if (const QueryResult::Cell* status = row.find(std::string(prefix).append("status"))) {
-    const bool is_apart =
-        !row.text("proven_cents").empty() || !row.text(std::string(prefix).append("part_cents")).empty();
     const bool is_complete = status->text == "proven" || status->text == "reported";
-    return is_apart && is_complete ? &kApartCause : cause_of_status(status->text);
+    return is_complete && adjusted_cents(row, column) ? &kAdjustedCause : cause_of_status(status->text);
   }
   // These two events state no dollars.
   if (table == "history" && (row.text("event") == "cert.replace" || row.text("event") == "receipt.acknowledge"))
@@ -111,6 +122,9 @@ std::vector<std::string_view> name_unknown_dollars(std::string_view table, Query
       const UnknownCause* cause = cause_of_null(table, {result, cells}, result.columns[column]);
       if (cause == nullptr) continue;
       cells[column] = {std::string(cause->word), false, false};
+      if (cause == &kAdjustedCause)
+        cells[column].text +=
+            " " + format_hundredths_grouped(adjusted_cents({result, cells}, result.columns[column]).value());
       if (std::ranges::count(footnotes, cause->footnote) == 0) footnotes.push_back(cause->footnote);
     }
   const auto is_restated = [&](const auto& cells) {

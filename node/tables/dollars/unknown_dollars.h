@@ -10,8 +10,8 @@
 namespace kimberlite::tables {
 
 /// Replaces each NULL amount of dollars that belongs to some goods with its cause, such as "confidential" or "held
-/// back". Returns one footnote for each cause that occurs, and one if proven goods were restated. REQUIRES: `result` is
-/// from `table`, on a network with confidential values.
+/// back", or with the adjusted total. Returns one footnote for each cause that occurs, and one if proven goods were
+/// restated. REQUIRES: `result` is from `table`, on a network with confidential values.
 std::vector<std::string_view> name_unknown_dollars(std::string_view table, QueryResult& result);
 
 }  // namespace kimberlite::tables

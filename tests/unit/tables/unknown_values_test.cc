@@ -179,7 +179,10 @@ TEST(UnknownDollars, AreNamedByTheirCause) {
                    "in span", "incomplete"}));
   EXPECT_EQ(named("published", R"("exported_cents","exported_status","exported_part_cents")",
                   R"({"exported_status":"proven","exported_part_cents":7})"),
-            (Texts{"see apart,proven,7,", "see apart"}));
+            (Texts{"adjusted 0.07,proven,7,", "adjusted"}));
+  EXPECT_EQ(named("totals", R"("cents","status","proven_cents")",
+                  R"({"status":"proven","proven_cents":-9000},{"status":"partial","proven_cents":7})"),
+            (Texts{"adjusted -90.00,proven,-9000,", "incomplete,partial,7,", "adjusted", "incomplete"}));
 }
 
 TEST(UnknownDollars, ASumOfPublishedTotalsIsNeverCalledConfidential) {

@@ -52,11 +52,10 @@ export const confidentialityTexts = {
   total_partial_text:
       'Partial: this total has been checked, but it is incomplete. It leaves out confidential values that the ' +
       'reporting participant has no key to read.',
-  total_apart: 'shown separately',
-  total_apart_text:
-      'A total in US dollars can cover several quarters, and includes late entries and corrections in the quarter in ' +
-      'which they were made. It is therefore shown only with the carats that it belongs to. Figures for other ' +
-      'shipments are shown separately.',
+  total_adjusted: 'with adjustments',
+  total_adjusted_text:
+      'With adjustments: late entries and corrections count in the period in which they were made, and a total can ' +
+      'include earlier quarters. These dollars can therefore differ from the value of the period’s own goods.',
   total_see_last_quarter: 'see the total’s last quarter',
   total_exact: 'exact sum',
   total_unchecked: '{count} values unchecked',
@@ -71,7 +70,7 @@ export const confidentialityTexts = {
       'count in the quarter in which they were entered. So do late corrections, which can make a total negative.',
   total_no_sum: 'no sum',
   total_no_sum_text:
-      'No sum: some of the rows have no such figure, for example because it is withheld or shown separately.',
+      'No sum: some of the rows have no such figure, for example because it is withheld or has adjustments.',
   total_proven: 'proven',
   total_reported: 'reported',
   total_held_back: 'withheld',

@@ -34,8 +34,7 @@ export const statisticsTexts = {
       '“Not reported” does not mean zero: the participant has submitted no report, or its report is not yet public. ' +
       'Totals add up only the published reports.',
   published_value: 'Value: {status}',
-  published_apart: '{usd}, including shipments of other periods',
-  published_apart_for: '{usd} for {carats}, including shipments of other periods',
+  published_valued: 'The value is for {carats}',
   published_restated: 'The latest reports state {carats}',
   published_part: 'Covers only part of the year',
   published_reporters: 'Reported by {count} participants',
