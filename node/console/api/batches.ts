@@ -2,6 +2,8 @@
 
 const concurrencyMax = 4;
 
+export const jsonBytesOf = (value: object) => new TextEncoder().encode(JSON.stringify(value)).length;
+
 /// Splits `items`, in order, into batches of at most `countMax` items and `bytesMax` bytes. An oversized item gets its
 /// own batch.
 export function batches<T>(items: T[], bytesOf: (item: T) => number, bytesMax: number, countMax: number): T[][] {

@@ -10,6 +10,13 @@ function numbersIn(event: Fields): string[] {
   return [event, ...sources].flatMap((one) => one?.['number'] ? [printedNumberOf(String(one['number']))] : []);
 }
 
+/// Returns the groups in the order of their first items.
+function groupedBy<Item>(items: Item[], keyOf: (item: Item) => unknown): Item[][] {
+  const groups = new Map(items.map((item): [unknown, Item[]] => [keyOf(item), []]));
+  for (const item of items) groups.get(keyOf(item))?.push(item);
+  return [...groups.values()];
+}
+
 /// Groups the rows that are linked by the numbers they name. Each group keeps the order of its rows.
 function relatedRows<Row extends {event: Fields}>(rows: Row[]): Row[][] {
   const links = new Map<string, string>();
@@ -23,28 +30,15 @@ function relatedRows<Row extends {event: Fields}>(rows: Row[]): Row[][] {
     const [first, ...others] = new Set(numbersIn(event).map(rootOf).reverse());
     for (const other of others) links.set(other, first as string);
   }
-  const groups = new Map<string, Row[]>();
-  for (const row of rows) {
-    const root = rootOf(numbersIn(row.event)[0] ?? '');
-    const group = groups.get(root) ?? [];
-    group.push(row);
-    groups.set(root, group);
-  }
-  return [...groups.values()];
+  return groupedBy(rows, ({event}) => rootOf(numbersIn(event)[0] ?? ''));
 }
 
 const entersGoods = ['cert.issue', 'cert.record', 'receipt.confirm'];
 
 /// Groups the parts by the weight of the first certificate that they issue or receive. Other parts stay alone.
 function byWeight<Row extends {event: Fields}>(parts: Row[][]): Row[][][] {
-  const groups = new Map<unknown, Row[][]>();
-  for (const part of parts) {
-    const weight = part.find(({event}) => entersGoods.includes(String(event['action'])))?.event['carats'] ?? part;
-    const group = groups.get(weight) ?? [];
-    group.push(part);
-    groups.set(weight, group);
-  }
-  return [...groups.values()];
+  return groupedBy(
+      parts, (part) => part.find(({event}) => entersGoods.includes(String(event['action'])))?.event['carats'] ?? part);
 }
 
 /// Like batches(), but separates related rows only if they do not fit one batch.

@@ -6,7 +6,7 @@ import {searchKey} from '../frame/search';
 import {isUnset, valueField} from '../proof/prices';
 import {hundredths} from '../proof/wire';
 import {fieldLabel} from '../records/labels';
-import {originNames} from '../records/origins';
+import {originNames, originsOf} from '../records/origins';
 import {Child, h, replace} from '../ui/dom';
 import {card, facts} from '../ui/layout';
 import {afterTyping} from '../ui/typing';
@@ -17,7 +17,7 @@ import {isStatistics, Mark, markNames} from './register_reading';
 import {Row} from './register_rows';
 import {isWriteOff} from './register_stock';
 import {hasPassed, markTag, ReviewedRow, rowTable} from './register_table';
-import {eventsOf, originsOf, Vocabulary} from './register_values';
+import {eventsOf, Vocabulary} from './register_values';
 
 /// A search is offered for at least this many rows.
 const searchedRowsMin = 6;

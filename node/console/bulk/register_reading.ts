@@ -15,18 +15,9 @@ import {isWriteOff, writeOffRowsMax} from './register_stock';
 /// Timeout for parsing a file.
 const parseTimeoutMs = 180_000;
 
-/// An ambiguity in the file that the user must resolve.
-export interface Question {
-  /// the section of the column mapping that stores the answer, or the request option "sheet" or "event"
-  part: string;
-  name: string;  ///< the answer's key within the section `part`, such as a column label
-  why: string;
-  values: Record<string, string>;
-  text: string;       ///< the question in English
-  choices: string[];  ///< empty if the answer is free text
-  must: boolean;
-  suggested?: string;  ///< the user's answer for another layout, which counts only if the user confirms it
-}
+/// An ambiguity in the file that the user must resolve. Its answer is stored under `name` in the section `part` of the
+/// column mapping, unless `part` is the request's option "sheet" or "event". Without `choices`, it is free text.
+export type Question = Omit<api.RegisterQuestion, 'values'>&{values: Record<string, string>};
 
 /// The parser's key for a column whose meaning the user has yet to choose.
 export const undecided = '?';
@@ -56,27 +47,15 @@ export interface Line extends RowDetails {
   writeOffIds?: string[];                ///< those of the whole file, if this line is a write-off
 }
 
-export interface Reading {
-  sheet: string;
-  sheets: string[];
-  lines: Line[];
-  notices: string[];
+export interface Reading extends Pick<api.RegisterReading, 'sheet'|'sheets'|'notices'> {
   companies?: Record<string, ForeignParty>;  ///< the office's own traders that the file describes, by pseudonym
-  table?: TableReading;                      ///< absent if the file is NDJSON
+  lines: Line[];
+  table?: TableReading;  ///< absent if the file is NDJSON
 }
 
-export interface TableReading {
-  event: string;  ///< empty if each row names its own event type
-  layout: string;
+export interface TableReading extends Required<Omit<api.RegisterReading, keyof Reading|'map'>> {
   map: Fields;
-  columns: {name: string, field: string, example: string}[];
-  fields: string[];   ///< the fields that a column can be mapped to
-  missing: string[];  ///< required fields that have neither a column nor a default
   questions: Question[];
-  left_out: {line: number, why: string, number?: string}[];  ///< `number` is that of a cancelled export
-  joined: {line: number, further: number[]}[];
-  texts: {line: number, text: string}[];  ///< titles, notes and comments that are not imported
-  totals: Record<string, string|number>;
 }
 
 /// A column mapping with the user's answers, and the id of the column headings that it belongs to.

@@ -49,7 +49,7 @@ const faultyRows = (rows: Row[]) => byLine(rows.filter(({fault}) => fault));
 
 /// Renders the file's totals, for comparison with the office's register.
 function fileTotals({totals}: TableReading, rows: Row[]): HTMLElement {
-  const amounts = ['carats', 'usd'].map((name) => [name, amount(Number(totals[name] ?? 0) * 100)]);
+  const amounts = (['carats', 'usd'] as const).map((name) => [name, amount(Number(totals[name] ?? 0) * 100)]);
   const unread = rows.length - Number(totals['certificates']);
   const found = [
     translate(

@@ -1,13 +1,13 @@
 // Has the node fill in defaults for the rows of a register (spreadsheet) or a batch, and dry-run them. The node decides
 // what each row of a register needs, with the same code as `kimberlite import`.
-import {forEachConcurrently} from '../api/batches';
+import {forEachConcurrently, jsonBytesOf} from '../api/batches';
 import {isUnavailable, Ledger, Refusal} from '../api/ledger';
 import {isOwnOfficer} from '../api/office';
 import {Assessment, concernText, concernTitle, Names, notChecked} from '../concerns/concern';
 import {eventRefusalMessage} from '../forms/refusals';
 import {Fields} from '../proof/wire';
 import {refusalWith} from '../signing/allocation';
-import {complete, Completed, hasNewWarning, RowDetails, RowPlan, Warning} from '../signing/completion';
+import {complete, Completed, hasNewWarning, requestBytesMax, requestEventsMax, RowDetails, RowPlan, Warning} from '../signing/completion';
 import {EncryptionCheck} from '../signing/encryption';
 import {ListedNames} from '../signing/listed_names';
 import {optionalText, translate} from '../words/words';
@@ -15,11 +15,6 @@ import {optionalText, translate} from '../words/words';
 import {rowBatches} from './register_batches';
 import {Line} from './register_reading';
 import {allocationParts} from './register_stock';
-
-/// Batch limits for /v1/complete. A node accepts 128 KiB and 1,000 events, but smaller batches update the progress bar
-/// more often.
-const requestBytesMax = 100 * 1024;
-const requestRowsMax = 250;
 
 export interface Row {
   line: number;      ///< line number in the file
@@ -43,8 +38,6 @@ export interface Row {
   isOnlyRecorded: boolean;  ///< true if the receipt will not be confirmed after `record`
   wasRecorded?: boolean;    ///< true if the row's printed certificate is on the ledger
 }
-
-export const bytesOf = (value: object) => new TextEncoder().encode(JSON.stringify(value)).length;
 
 /// A reason to leave a row out. Only a concern has a title.
 interface Stop {
@@ -165,10 +158,10 @@ export async function dryRunRows(
   const rows = lines.map((line) => uncheckedRow(ledger, line));
   const open = rows.filter(({fault}) => !fault);
   const check = new EncryptionCheck(ledger);
-  const sizeOf = (row: Row) => bytesOf([row.event, detailsOf(ledger, row)]);
+  const sizeOf = (row: Row) => jsonBytesOf([row.event, detailsOf(ledger, row)]);
   let done = 0;
   const ofFile = {write_off_ids: lines.find(({writeOffIds}) => writeOffIds)?.writeOffIds};
-  const bytesMax = requestBytesMax - bytesOf(ofFile);
+  const bytesMax = requestBytesMax - jsonBytesOf(ofFile);
   const request = async (some: Row[]) => {
     const details = some.map((row, at) => ({...detailsOf(ledger, row), ...at === 0 ? ofFile : {}}));
     const options = way === 'register' ? {rows: details} : {isBatch: true};
@@ -177,9 +170,9 @@ export async function dryRunRows(
     onProgress?.(done += some.length);
   };
   let hasUnsigned = false;
-  for (const part of allocationParts(open, sizeOf, bytesMax, requestRowsMax)) {
+  for (const part of allocationParts(open, sizeOf, bytesMax, requestEventsMax)) {
     for (const row of part) row.waits = hasUnsigned;
-    if (!hasUnsigned) await forEachConcurrently(rowBatches(part, sizeOf, bytesMax, requestRowsMax), request);
+    if (!hasUnsigned) await forEachConcurrently(rowBatches(part, sizeOf, bytesMax, requestEventsMax), request);
     hasUnsigned ||= openRows(part).length > 0;
   }
   return rows;

@@ -1,6 +1,6 @@
 // Signs and submits the rows of a register. Each certificate gets its own envelope, because its QR code contains that
 // envelope. A refused row therefore does not affect the others.
-import {forEachConcurrently} from '../api/batches';
+import {forEachConcurrently, jsonBytesOf} from '../api/batches';
 import {Outcome, sendEnvelopes} from '../api/envelopes';
 import {Ledger} from '../api/ledger';
 import {isOwnOfficer} from '../api/office';
@@ -15,7 +15,7 @@ import {Progress} from '../ui/progress';
 import {count, translate} from '../words/words';
 
 import {rowBatches} from './register_batches';
-import {bytesOf, dryRunRows, namesOf, openRows, Row} from './register_rows';
+import {dryRunRows, namesOf, openRows, Row} from './register_rows';
 
 /// Batch limits for /v1/envelopes, whose request body may be at most 128 KiB.
 const sentBytesMax = 110 * 1024;
@@ -29,7 +29,7 @@ const slowRoundMsMin = 5_000;
 /// Size of an envelope without its event: the key, signature and chain id. Base64 adds a third to the total.
 const envelopeBytes = 250;
 const eventToSign = ({event, toSign = event}: Row) => toSign;
-const sentBytesOf = (row: Row) => (bytesOf(eventToSign(row)) + envelopeBytes) * 4 / 3;
+const sentBytesOf = (row: Row) => (jsonBytesOf(eventToSign(row)) + envelopeBytes) * 4 / 3;
 
 /// Returns the size of the next round, after a round of `rows` whose slowest request took `tookMs`.
 function nextRoundRows(rows: number, tookMs: number): number {

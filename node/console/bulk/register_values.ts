@@ -9,7 +9,7 @@ import {kindOf, valueField} from '../proof/prices';
 import {EventKind, Fields, Schema} from '../proof/wire';
 import {eventValues} from '../records/event_table';
 import {fieldLabel} from '../records/labels';
-import {originsText, territoryName} from '../records/origins';
+import {statedOrigins, territoryName} from '../records/origins';
 import {Child, h} from '../ui/dom';
 import {capitalized, count, periodName, translate} from '../words/words';
 
@@ -90,20 +90,10 @@ export function eventsOf(schema: Schema, row: Row): ReviewedEvent[] {
   ];
 }
 
-export function originsOf({origin, origins, unknown_origin: hasUnknown}: Fields):
-    {codes: string[], hasUnknown: boolean} {
-  return {
-    codes: [...origin ? [origin] : [], ...(origins ?? []) as string[]].map(String),
-    hasUnknown: hasUnknown === true
-  };
-}
-
 function originsContent({countries}: Vocabulary, event: Fields): string {
-  const origins = originsOf(event);
   // Only a new certificate is mixed if it names no origin.
-  if (origins.codes.length === 0 && !origins.hasUnknown && event['action'] !== 'cert.issue')
-    return translate('not_reported');
-  return capitalized(originsText(origins, (code) => countries.get(code) ?? code));
+  const unstated = translate(event['action'] === 'cert.issue' ? 'paper_mixed' : 'not_reported');
+  return capitalized(statedOrigins(event, countries) || unstated);
 }
 
 /// Renders every value of a valid event.

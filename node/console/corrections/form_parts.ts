@@ -2,10 +2,10 @@
 import {isConfidential} from '../api/confidentiality';
 import {Offer} from '../api/corrections';
 import {Attachment} from '../documents/attachments';
-import {plainAmount, typedList} from '../formats/values';
+import {plainAmount} from '../formats/values';
 import {prefilledInput} from '../forms/event_form';
-import {amountIn, announceInput, Answers, entriesOf, Section, sectionOf, textInput, textOf, textsOf} from '../issuing/controls';
-import {countryText, FormContext, parseCountry, traderText} from '../issuing/form_context';
+import {amountIn, announceInput, entriesOf, Section, sectionOf, textInput, textOf, textsOf} from '../issuing/controls';
+import {countryText, FormContext, parseOrigins, traderText} from '../issuing/form_context';
 import {goodsSection} from '../issuing/goods_section';
 import {destinationIn, partiesSection} from '../issuing/parties_section';
 import {sourceMethodField} from '../issuing/source_choice';
@@ -13,7 +13,7 @@ import {Sources} from '../issuing/sources';
 import {isUnset, withoutPrices} from '../proof/prices';
 import {Fields} from '../proof/wire';
 import {Child, h} from '../ui/dom';
-import {field} from '../ui/fields';
+import {Answers, field} from '../ui/fields';
 import {TextKey, translate} from '../words/words';
 
 import {Subject} from './subject';
@@ -177,8 +177,7 @@ export class FormParts {
     const {context, values, offer} = this;
     const origins = textInput('origins', textsOf(values['origins']).join('; '));
     const unknown = h('input', {type: 'checkbox', name: 'unknown_origin', checked: values['unknown_origin'] === true});
-    const parse =
-        (text: string) => [...new Set(typedList(text).map((one) => parseCountry(context, 'origin', one)))].sort();
+    const parse = (text: string) => parseOrigins(context, text);
     const hint = [
       translate('separate_with_semicolons'),
       offer.fields.includes('sources') && !offer.values['allocated'] ? [' ', translate('correct_origins_hint')] : null

@@ -9,14 +9,13 @@ import {Child, h} from '../ui/dom';
 import {field, formCard} from '../ui/fields';
 import {navigate, redirect} from '../ui/router';
 import {alertBox} from '../ui/status';
-import {showNotice} from '../ui/step';
+import {openForm, showNotice} from '../ui/step';
 import {TextKey, translate} from '../words/words';
 
 import {CompanyFields, contactFields, nameFields, saveIfValid} from './company_form';
 import {Directory, pendingInvitations, Trader, traderName, traderPage} from './directory';
 import {addressWarning, adoptLink, correctedId, isPending} from './links';
 import {inviteeFields} from './person';
-import {openForm} from './steps';
 
 /// Returns the pseudonym after the highest one in use, such as "IN-TRADER-04".
 function suggestedId(participant: string, traders: Trader[]): string {

@@ -8,10 +8,11 @@ import {personWithKey} from '../api/person_names';
 import {Child, h} from '../ui/dom';
 import {field, formCard} from '../ui/fields';
 import {facts} from '../ui/layout';
+import {openForm} from '../ui/step';
 import {translate} from '../words/words';
 
 import {CompanyFields, saveIfValid} from './company_form';
-import {ActionButton, finishWith, openForm} from './steps';
+import {ActionButton, finishWith} from './steps';
 
 type Details = Pick<Person, 'name'|'email'>;
 

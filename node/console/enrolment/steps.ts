@@ -1,11 +1,11 @@
 // The buttons and steps that the pages of officers and of companies' people share.
 import {Ledger} from '../api/ledger';
 import {cancelInvitation, Invitation} from '../api/office';
-import {Child, h, replace} from '../ui/dom';
+import {Child, h} from '../ui/dom';
 import {formCard, messageOf, showErrors, unsaved} from '../ui/fields';
-import {card, padded, pageHead} from '../ui/layout';
+import {card, padded} from '../ui/layout';
 import {redraw} from '../ui/router';
-import {openStep, showNotice} from '../ui/step';
+import {openForm, showNotice} from '../ui/step';
 import {TextKey, translate} from '../words/words';
 
 /// Renders a button with the classes `style`. Screen readers also read `about`, which names the button's row.
@@ -26,12 +26,6 @@ export function actionButtons(problems: HTMLElement): ActionButton {
         h('button', {type: 'button', class: style, 'aria-label': label, click: () => void run()}, translate(text));
     return element;
   };
-}
-
-export function openForm(title: string, lead: Child, ...content: Child[]): void {
-  const place = openStep();
-  replace(place, h('div', {class: 'narrow stack'}, pageHead(title, {lead}), content));
-  place.querySelector('h1')?.focus();
 }
 
 export function finishWith(notice: TextKey, name = ''): void {

@@ -19,7 +19,8 @@ import {partnerChoices, recentTraders, sourceChoices, stockStatements, suggest, 
 
 /// A choice among more values than this is a drop-down list.
 const radiosMax = 4;
-const hsCodes = ['710210', '710221', '710231'];
+/// The HS codes of rough diamonds. A certificate has at most one line for each.
+export const hsCodes = ['710210', '710221', '710231'];
 
 /// The values that the schema lists for a field but that the event does not allow, by "EVENT FIELD".
 const forbiddenChoices: Partial<Record<string, string[]>> = {

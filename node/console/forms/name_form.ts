@@ -8,10 +8,9 @@ import {printTimes} from '../api/prints';
 import {isOutOfUse} from '../records/applications';
 import {h, replace} from '../ui/dom';
 import {field, FieldError, formCard, messageOf} from '../ui/fields';
-import {pageHead} from '../ui/layout';
 import {redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
-import {closeStep, openStep, showNotice} from '../ui/step';
+import {closeStep, openForm, showNotice} from '../ui/step';
 import {translate} from '../words/words';
 
 export const sides = ['exporter', 'importer'] as const;
@@ -27,7 +26,7 @@ export function originalWarning(ledger: Ledger, certificate: Row<'certificates'|
   return place;
 }
 
-function openForm(
+function editName(
     ledger: Ledger, certificate: Row<'certificates'|'parcels'>, companies: CompanyNames, side: Side,
     done: (party: ForeignParty) => void): void {
   const number = String(certificate['number']);
@@ -39,7 +38,6 @@ function openForm(
   const reasonField = field(translate('party_reason'), reason, {hint: translate('party_reason_hint')});
   reasonField.hidden = !known || !companies.areFixed;
   const saved = new SavedInput(ledger, {form: isOwn ? 'own_party' : 'foreign_party', about: number});
-  const place = openStep();
   const errorOf = (error: unknown): FieldError => {
     const controls: Record<string, HTMLElement> = {name, address, reason};
     if (!(error instanceof Refusal) || !controls[error.field]) throw error;
@@ -58,7 +56,7 @@ function openForm(
       return [errorOf(error)];
     }
     saved.discard();
-    closeStep(place);
+    closeStep(name);
     done(party);
     return showNotice(translate('paper_party_saved'));
   };
@@ -67,10 +65,8 @@ function openForm(
     field(translate('paper_party_name'), name), field(translate('paper_party_address'), address, {isOptional: true}),
     reasonField
   ];
-  replace(
-      place,
-      h('div', {class: 'narrow stack'}, pageHead(translate(`paper_edit_${side}`), {lead: number}),
-        formCard(saved, fields, translate('paper_party_save'), save, translate('paper_party_private'))));
+  const form = formCard(saved, fields, translate('paper_party_save'), save, translate('paper_party_private'));
+  openForm(translate(`paper_edit_${side}`), number, form);
   name.focus();
 }
 
@@ -81,6 +77,6 @@ export function nameButton(
     done: (party: ForeignParty) => void = () => redraw()): HTMLElement|null {
   const isOwn = (one: Side) => certificate[one] === ledger.status.participant;
   if (!isOwnOfficer(ledger) || !sides.some(isOwn) || (isOwn(side) && !companies.areFixed)) return null;
-  const click = () => openForm(ledger, certificate, companies, side, done);
+  const click = () => editName(ledger, certificate, companies, side, done);
   return h('button', {type: 'button', class: 'link edit-name noprint', click}, translate(`paper_edit_${side}`));
 }

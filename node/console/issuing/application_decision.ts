@@ -8,17 +8,16 @@ import {nextNumber} from '../records/next_number';
 import {Allocation, refusalWith} from '../signing/allocation';
 import {complete} from '../signing/completion';
 import {reviewEvent} from '../signing/event_review';
-import {h, replace} from '../ui/dom';
-import {field, FieldError, formCard} from '../ui/fields';
-import {pageHead} from '../ui/layout';
+import {h} from '../ui/dom';
+import {Answers, field, FieldError, formCard} from '../ui/fields';
 import {navigate} from '../ui/router';
-import {openStep, showNotice} from '../ui/step';
+import {openForm, showNotice} from '../ui/step';
 import {translate} from '../words/words';
 
 import {messageLettersMax} from './application_form';
 import {changesCard} from './application_summary';
 import {certificateForm, formValues} from './certificate_form';
-import {Answers, entriesOf, textOf} from './controls';
+import {entriesOf, textOf} from './controls';
 import {attachmentWarnings} from './enclosures_card';
 import {FormContext} from './form_context';
 import {inspectionCard, inspectionDiffers, inspectionWarnings, recordedInspections} from './inspection_card';
@@ -96,33 +95,25 @@ function inspectionReview(inspection: Inspection, event: Fields) {
 
 /// Opens the review of the certificate in `content`. Throws Refusal.
 function reviewApproval(
-    context: FormContext, application: Application, content: ApplicationContent, inspection?: Inspection,
-    saved?: {ids: string[]}): Promise<void> {
+    context: FormContext, application: Application, content: ApplicationContent, inspection: Inspection,
+    saved: {ids: string[]}): Promise<void> {
   const {event, consignee} = content;
   const {id, revision} = application;
   const applied = {...application, event: issueFor(application, application.event)};
-  const inspected = inspection && inspectionReview(inspection, event);
+  const inspected = inspectionReview(inspection, event);
   return reviewEvent(context.ledger, event, {
     done: openIssued,
     followUp: {certificate: {number: String(event['number']), consignee, application: {id, revision, inspection}}},
     saved,
-    warnings:
-        [...inspected?.warnings ?? [], ...inspectionWarnings(application, event), ...attachmentWarnings(application)],
-    beforeSigning: async () => inspected?.check(),
+    warnings: [...inspected.warnings, ...inspectionWarnings(application, event), ...attachmentWarnings(application)],
+    beforeSigning: async () => inspected.check(),
     content: [
-      recordedInspections(application, event, 'inspection_certified'), inspected?.card,
+      recordedInspections(application, event, 'inspection_certified'), inspected.card,
       changesCard(context, applied, content), consigneeCard(consignee)
     ],
     hasConsigneeName: consignee.name !== '',
     hasNoDraft: true
   });
-}
-
-/// Opens the review of the certificate as it was applied for. Throws Refusal.
-export async function approveApplication(
-    context: FormContext, application: Application, inspection?: Inspection, saved?: SavedInput): Promise<void> {
-  await reviewApproval(
-      context, application, {...application, event: await issueAsApplied(context, application)}, inspection, saved);
 }
 
 export interface InspectionForm {
@@ -139,36 +130,32 @@ export function inspectionForm(context: FormContext, application: Application): 
   const approve = async () => {
     const answers = new Answers();
     const inspection = section.inspection(answers);
-    return answers.errors.length > 0 ? answers.errors : approveApplication(context, application, inspection, saved);
+    if (answers.errors.length > 0) return answers.errors;
+    const event = await issueAsApplied(context, application);
+    return reviewApproval(context, application, {...application, event}, inspection, saved);
   };
   const element = formCard(
       saved, section.element, translate('application_approve'), approve, translate('certificate_form_footnote'));
   return {element, saved, typed: section.typed};
 }
 
-/// Opens the certificate form with the application's answers, and with the input of the `begun` inspection, which is
-/// undefined if the node keeps none. Throws Refusal.
+/// Opens the certificate form with the application's answers, and with the input of the `begun` inspection.
+/// Throws Refusal.
 export async function editApplication(
-    context: FormContext, application: Application, begun: InspectionForm|undefined): Promise<void> {
+    context: FormContext, application: Application, begun: InspectionForm): Promise<void> {
   const [defaults, number] = await Promise.all([numberAndDates(context), numberFor(context, application)]);
-  let inspected: InspectionSection|undefined;
+  let inspected: InspectionSection;
   const form = certificateForm(context, {
-    values: {...formValues(application), ...begun?.typed(), number},
+    values: {...formValues(application), ...begun.typed(), number},
     subject: {form: 'application.edit', about: `${application.id}.${application.revision}`},
     asksExporter: false,
-    privateSection: begun && ((values) => inspected = inspectionSection(values)),
-    lastSection: (values) => numberSection(context, defaults, values),
+    lastSections: (values) => [inspected = inspectionSection(values), numberSection(context, defaults, values)],
     footnote: translate('certificate_form_footnote'),
     submit: (edited, saved) => reviewApproval(
-        context, application, {...edited, event: issueFor(application, edited.event)}, inspected?.inspection(),
-        {ids: [...saved.ids, ...begun?.saved.ids ?? []]})
+        context, application, {...edited, event: issueFor(application, edited.event)}, inspected.inspection(),
+        {ids: [...saved.ids, ...begun.saved.ids]})
   });
-  const step = openStep();
-  const title = translate('application_edit_title', {id: application.id});
-  replace(
-      step,
-      h('div', {class: 'narrow stack'}, pageHead(title, {lead: context.names.ofTrader(application.trader)}), form));
-  step.querySelector('h1')?.focus();
+  openForm(translate('application_edit_title', {id: application.id}), context.names.ofTrader(application.trader), form);
 }
 
 /// Opens the step that asks for the reason to reject an application, or to return it for changes. It continues the
@@ -194,12 +181,8 @@ export function askReason(
     return navigate('/today?list=applications');
   };
   const hint = translate(`application_${action}_hint`);
-  replace(
-      openStep(),
-      h('div', {class: 'narrow stack'},
-        pageHead(translate(`application_${action}_title`, {id}), {lead: context.names.ofTrader(trader)}),
-        formCard(
-            saved, [field(translate('application_reason'), reason, {hint}), inspected?.element],
-            translate(`application_${action}_send`), decline)));
+  const fields = [field(translate('application_reason'), reason, {hint}), inspected?.element];
+  const form = formCard(saved, fields, translate(`application_${action}_send`), decline);
+  openForm(translate(`application_${action}_title`, {id}), context.names.ofTrader(trader), form);
   reason.focus();
 }

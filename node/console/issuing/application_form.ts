@@ -9,10 +9,9 @@ import {Fields, toHex} from '../proof/wire';
 import {warningsAbout} from '../signing/completion';
 import {Child, h, replace} from '../ui/dom';
 import {field, formCard, unsaved} from '../ui/fields';
-import {pageHead} from '../ui/layout';
 import {navigate, redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
-import {openStep, showNotice} from '../ui/step';
+import {openForm, showNotice} from '../ui/step';
 import {translate} from '../words/words';
 
 import {applicationSummary} from './application_summary';
@@ -78,14 +77,11 @@ async function checkAnswers(
   const advice =
       warningsAbout(ledger, {...shown.event, action: 'cert.issue'}, {hasConsigneeName: content.consignee.name !== ''});
   const [warnings, summary] = await Promise.all([optional(advice, []), applicationSummary(context, shown, true)]);
-  const place = openStep();
-  replace(
-      place,
-      h('div', {class: 'narrow stack check-answers'},
-        pageHead(translate('application_check'), {lead: translate('application_check_lead')}),
-        warnings.map((text) => alertBox('attention', text)), summary, content.attachments && enclosuresCard(content),
-        formCard(unsaved, h('p', {}, translate('application_declaration')), translate('application_submit'), submit)));
-  place.querySelector('h1')?.focus();
+  const step = openForm(
+      translate('application_check'), translate('application_check_lead'),
+      warnings.map((text) => alertBox('attention', text)), summary, content.attachments && enclosuresCard(content),
+      formCard(unsaved, h('p', {}, translate('application_declaration')), translate('application_submit'), submit));
+  step.classList.add('check-answers');
 }
 
 /// Shows the form in `place`, below `note`. `values` come from the page's address.
@@ -95,9 +91,10 @@ export function showApplicationForm(
     {values, note, earlier}: {values?: Fields, note?: Child, earlier?: Application}): void {
   let requestId = '';
   let enclosed: EnclosuresSection|undefined;
-  const lastSection = (given: Fields) => {
+  const lastSections = (given: Fields) => {
     requestId = textOf(given['request_id']);
-    return remarkSection(given, () => requestId);
+    enclosed = enclosuresSection(context.ledger, limits, given);
+    return [enclosed, remarkSection(given, () => requestId)];
   };
   const submit = async (content: ApplicationContent, saved: SavedInput) => {
     requestId ||= toHex(crypto.getRandomValues(new Uint8Array(requestIdBytes)));
@@ -110,8 +107,7 @@ export function showApplicationForm(
     values: values ?? (earlier ? {...formValues(earlier), remark: earlier.remark, references, attachments} : {}),
     subject: {form: 'application', about, link: values ? location.search : ''},
     asksExporter: false,
-    privateSection: (given) => enclosed = enclosuresSection(context.ledger, limits, given),
-    lastSection,
+    lastSections,
     footnote: translate('application_form_footnote'),
     submit
   });
@@ -122,10 +118,7 @@ export function showApplicationForm(
 export function reviseApplication(
     context: FormContext, limits: AttachmentLimits, earlier: Application, reason: Child): void {
   const place = h('div', {class: 'stack'});
-  const step = openStep();
-  replace(
-      step, h('div', {class: 'narrow stack'}, pageHead(translate('application_edit_title', {id: earlier.id})), place));
-  step.querySelector('h1')?.focus();
+  openForm(translate('application_edit_title', {id: earlier.id}), null, place);
   showApplicationForm(context, limits, place, {earlier, note: reason});
 }
 
@@ -136,11 +129,8 @@ export function confirmWithdrawal(ledger: Ledger, application: Application): voi
     showNotice(translate('application_withdrawn', {id: application.id}));
     redraw();
   };
-  const step = openStep();
-  replace(
-      step,
-      h('div', {class: 'narrow stack'}, pageHead(translate('application_withdraw_title', {id: application.id})),
-        formCard(
-            unsaved, h('p', {}, translate('application_withdraw_text')), translate('application_withdraw'), withdraw)));
-  step.querySelector('h1')?.focus();
+  openForm(
+      translate('application_withdraw_title', {id: application.id}), null,
+      formCard(
+          unsaved, h('p', {}, translate('application_withdraw_text')), translate('application_withdraw'), withdraw));
 }

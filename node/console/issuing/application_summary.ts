@@ -1,13 +1,13 @@
 // Shows what a trader has applied for, and what an officer has changed in it.
 import {ApplicationContent} from '../api/office';
 import {Fields, Json} from '../proof/wire';
-import {originsText, territoryName} from '../records/origins';
+import {statedOrigins} from '../records/origins';
 import {Child, h} from '../ui/dom';
 import {card, facts, padded} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
 import {amount, carats, dollars, translate, translateName} from '../words/words';
 
-import {amountIn, entriesOf, textOf, textsOf} from './controls';
+import {amountIn, entriesOf, textOf} from './controls';
 import {FormContext} from './form_context';
 import {caratsLeft} from './stock';
 
@@ -34,13 +34,10 @@ function partyFacts({countries, names}: FormContext, {event, consignee}: Applica
 }
 
 function originFacts({countries}: FormContext, event: Fields): [string, string][] {
-  const codes = textsOf([event['origin'] ?? '', ...textsOf(event['origins'])]);
-  const origins = {codes, hasUnknown: event['unknown_origin'] === true};
   const unstated = event['allocated'] ? translate('declared_none') : '';
-  const isStated = codes.length > 0 || origins.hasUnknown;
   return [
     [translate('basis_label'), translate(event['basis'] === 'reexport' ? 'basis_reexport' : 'basis_production')],
-    [translate('origin_country'), isStated ? originsText(origins, (code) => territoryName(code, countries)) : unstated],
+    [translate('origin_country'), statedOrigins(event, countries) || unstated],
     [translate('origin_zone'), textOf(event['zone'])],
     [translate('field_sources'), event['allocated'] ? translate('allocated_mark') : ''],
   ];

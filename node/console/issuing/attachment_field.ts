@@ -7,11 +7,11 @@ import {uploadName} from '../documents/file_names';
 import {fileButton} from '../documents/file_picker';
 import {inspectFile} from '../documents/files';
 import {Child, h, replace} from '../ui/dom';
-import {messageOf} from '../ui/fields';
+import {Answers, messageOf} from '../ui/fields';
 import {tag} from '../ui/status';
 import {fileSize, translate} from '../words/words';
 
-import {announceInput, Answers} from './controls';
+import {announceInput} from './controls';
 import {fileProblem, fileTitle, transferBar} from './enclosures_card';
 
 const kinds = ['invoice', 'packing_list', 'licence', 'other'] as const;

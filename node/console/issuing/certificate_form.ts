@@ -4,10 +4,10 @@ import {ApplicationContent} from '../api/office';
 import {fieldErrorOf, jsonPath} from '../forms/refusals';
 import {kindOf} from '../proof/prices';
 import {Fields, Json} from '../proof/wire';
-import {FieldError, formCard} from '../ui/fields';
+import {Answers, FieldError, formCard} from '../ui/fields';
 import {translate} from '../words/words';
 
-import {Answers, Section, textOf, textsOf} from './controls';
+import {Section, textOf, textsOf} from './controls';
 import {countryText, FormContext, traderText} from './form_context';
 import {goodsSection} from './goods_section';
 import {originSection} from './origin_section';
@@ -19,9 +19,7 @@ export interface FormOptions {
   values: Fields;
   subject: Subject;  ///< of the saved input
   asksExporter: boolean;
-  /// Creates a section about the office's private records, which precedes the last one.
-  privateSection?: ((values: Fields) => Section)|undefined;
-  lastSection: (values: Fields) => Section;
+  lastSections: (values: Fields) => Section[];
   footnote: string;
   /// Called with valid answers. A Refusal that it throws is shown at the field that it names.
   submit: (content: ApplicationContent, saved: SavedInput) => Promise<void>;
@@ -71,48 +69,60 @@ export function controlsByPath(
 }
 
 /// Opens the folded parts of the form that have errors, and returns the errors.
-export function revealed(errors: FieldError[]): FieldError[] {
+function revealed(errors: FieldError[]): FieldError[] {
   for (const {control} of errors) control?.closest('details')?.setAttribute('open', '');
   return errors;
 }
 
-function sectionsWith(context: FormContext, options: FormOptions, values: Fields) {
-  const goods = goodsSection(values);
-  const origin = originSection(context, values, goods.weight);
-  const sections = [
-    partiesSection(context, values, options.asksExporter), goods, origin,
-    ...options.privateSection ? [options.privateSection(values)] : [], options.lastSection(values)
-  ];
-  return {sections, origin};
+interface SectionFormOptions extends Pick<FormOptions, 'values'|'subject'> {
+  sections: (values: Fields) => Section[];
+  footnote?: string;
+  check?: (event: Fields, answers: Answers) => void;  ///< for what depends on several sections
+  submit: (event: Fields, saved: SavedInput, typed: Fields) => Promise<FieldError[]|void>;  ///< gets valid answers
 }
 
-export function certificateForm(context: FormContext, options: FormOptions): HTMLFormElement {
-  const values = withNames(context, options.values);
-  let {sections, origin} = sectionsWith(context, options, values);
+/// Creates a form whose sections each give some fields of an event. Saved input is restored into new sections.
+export function sectionForm({ledger}: FormContext, options: SectionFormOptions): HTMLFormElement {
+  const {values, subject, footnote = translate('check_follows')} = options;
+  let sections = options.sections(values);
   const typed = (): Fields => Object.assign({}, ...sections.map((section) => section.typed()));
+  const update = () => sections.forEach((section) => section.update?.(typed()));
   const restore = (earlier: Fields) => {
     const replaced = sections;
-    ({sections, origin} = sectionsWith(context, options, {...values, ...earlier}));
+    sections = options.sections({...values, ...earlier});
     sections.forEach(({element}, at) => replaced[at]?.element.replaceWith(element));
+    update();
   };
-  const saved = new SavedInput(context.ledger, {...options.subject, contents: {typed, restore}});
-
+  const saved = new SavedInput(ledger, {...subject, contents: {typed, restore}});
   const submit = async () => {
     const answers = new Answers();
     const fields: [string, Json|undefined][] = [];
     for (const section of sections) fields.push(...Object.entries(await section.read(answers)));
     const event = Object.fromEntries(fields.filter(([, value]) => value !== undefined)) as Fields;
-    origin.update(typed());
-    if (answers.errors.length > 0) return revealed(answers.errors);
-    const text = (name: string) => textOf(typed()[name]).trim();
+    options.check?.(event, answers);
+    update();
+    return revealed(answers.errors.length > 0 ? answers.errors : await options.submit(event, saved, typed()) ?? []);
+  };
+  const form = formCard(saved, sections.map(({element}) => element), translate('go_on'), submit, footnote);
+  form.addEventListener('input', update);
+  update();
+  return form;
+}
+
+export function certificateForm(context: FormContext, options: FormOptions): HTMLFormElement {
+  const sections = (values: Fields) => {
+    const goods = goodsSection(values);
+    const parties = partiesSection(context, values, options.asksExporter);
+    return [parties, goods, originSection(context, values, goods.weight), ...options.lastSections(values)];
+  };
+  const submit = (event: Fields, saved: SavedInput, typed: Fields) => {
+    const text = (name: string) => textOf(typed[name]).trim();
     const consignee = {name: text('consignee_name'), address: text('consignee_address')};
     return options.submit({event, consignee, remark: text('remark')}, saved)
-        .catch((error: unknown) => revealed([fieldErrorOf(error, controlsByPath(context, 'cert.issue', form))]));
+        .catch((error: unknown) => [fieldErrorOf(error, controlsByPath(context, 'cert.issue', form))]);
   };
-  const form: HTMLFormElement =
-      formCard(saved, sections.map(({element}) => element), translate('go_on'), submit, options.footnote);
+  const values = withNames(context, options.values);
+  const form: HTMLFormElement = sectionForm(context, {...options, values, sections, submit});
   form.classList.add('certificate');
-  form.addEventListener('input', () => origin.update(typed()));
-  origin.update(typed());
   return form;
 }

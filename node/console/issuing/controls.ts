@@ -2,7 +2,7 @@
 import {plainAmount} from '../formats/values';
 import {Fields, hundredths, Json} from '../proof/wire';
 import {Child, h} from '../ui/dom';
-import {FieldError, messageOf} from '../ui/fields';
+import {Answers} from '../ui/fields';
 import {TextKey, translate} from '../words/words';
 
 /// One part of the certificate form. Both functions use the JSON names of `cert.issue`.
@@ -12,31 +12,8 @@ export interface Section {
   read(answers: Answers): Record<string, Json|undefined>|Promise<Record<string, Json|undefined>>;
   /// Returns the unparsed input, which can later be the form's initial values.
   typed(): Fields;
-}
-
-/// Parses a form's answers, and collects all errors instead of stopping at the first.
-export class Answers {
-  readonly errors: FieldError[] = [];
-
-  reject(control: HTMLElement, message: string): undefined {
-    this.errors.push({control, message});
-    return undefined;
-  }
-
-  /// Returns undefined if the control is empty, or if `parse` throws.
-  optional<T>(control: HTMLInputElement|HTMLSelectElement, parse: (text: string) => T): T|undefined {
-    const text = control.value.trim();
-    try {
-      return text === '' ? undefined : parse(text);
-    } catch (error) {
-      return this.reject(control, messageOf(error));
-    }
-  }
-
-  /// Like optional(), and reports the error `missing` if the control is empty.
-  required<T>(control: HTMLInputElement|HTMLSelectElement, missing: TextKey, parse: (text: string) => T): T|undefined {
-    return control.value.trim() === '' ? this.reject(control, translate(missing)) : this.optional(control, parse);
-  }
+  /// Gets the whole form's unparsed input at the start, and after each change.
+  update?(typed: Fields): void;
 }
 
 /// Returns a stored value as text. Applications, drafts and saved input can hold any JSON.

@@ -1,14 +1,13 @@
 // The fields for the origins that a trader declares, from which the node allocates the sources.
-import {typedList} from '../formats/values';
 import {suggest, Suggestion} from '../forms/suggestions';
 import {Fields} from '../proof/wire';
-import {originsIn} from '../records/origins';
+import {originsIn, originsOf} from '../records/origins';
 import {h} from '../ui/dom';
-import {field} from '../ui/fields';
+import {Answers, field} from '../ui/fields';
 import {carats, translate} from '../words/words';
 
-import {Answers, textInput, textsOf} from './controls';
-import {countryText, FormContext, parseCountry} from './form_context';
+import {textInput} from './controls';
+import {countryText, FormContext, parseOrigins} from './form_context';
 
 const suggestionsMax = 50;
 
@@ -17,10 +16,9 @@ const listText = (context: FormContext, codes: string[]) =>
 
 /// Returns the initial values of these fields for an event with allocated sources.
 export function declaredValues(context: FormContext, event: Fields): Fields {
-  const codes = [...new Set(textsOf([event['origin'] ?? '', ...textsOf(event['origins'])]))];
-  const hasUnknown = event['unknown_origin'] === true;
+  const {codes, hasUnknown} = originsOf(event);
   return {
-    declared_origins: listText(context, codes),
+    declared_origins: listText(context, [...new Set(codes)]),
     declared_unknown: hasUnknown,
     declared_none: codes.length === 0 && !hasUnknown
   };
@@ -55,8 +53,7 @@ export function declaredOrigins(
   const follow = () => origins.disabled = unknown.disabled = none.checked;
   none.addEventListener('input', follow);
   follow();
-  const parse =
-      (text: string) => [...new Set(typedList(text).map((one) => parseCountry(context, 'origin', one)))].sort();
+  const parse = (text: string) => parseOrigins(context, text);
   const read = (answers: Answers) => {
     if (none.checked) return {};
     const isOnlyUnknown = unknown.checked && origins.value.trim() === '';

@@ -4,6 +4,7 @@ import {Ledger, Row, unlessRefused} from '../api/ledger';
 import {isOwnOfficer, isOwnTrader} from '../api/office';
 import {namesByCode} from '../api/participant_names';
 import {countryField} from '../formats/countries';
+import {typedList} from '../formats/values';
 import {Schema} from '../proof/wire';
 import {territoryName} from '../records/origins';
 
@@ -53,6 +54,11 @@ export async function loadFormContext(ledger: Ledger): Promise<FormContext> {
 /// Returns the code of a country that was typed into `field`. Throws if the country is unknown.
 export function parseCountry({countries}: FormContext, field: string, text: string): string {
   return [...countries].find(([, name]) => name === text)?.[0] ?? countryField(field, text, countries).code;
+}
+
+/// Returns the sorted, distinct codes in a typed list of origins. Throws if a country is unknown.
+export function parseOrigins(context: FormContext, text: string): string[] {
+  return [...new Set(typedList(text).map((one) => parseCountry(context, 'origin', one)))].sort();
 }
 
 /// Returns what a form shows for a country: its name, or its code if the name would not be read back as that code.

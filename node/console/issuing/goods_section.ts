@@ -1,15 +1,13 @@
 // The certificate form's section on the goods: one line for each HS code, their totals, and the number of parcels.
 import {plainAmount, plainCount} from '../formats/values';
+import {hsCodes} from '../forms/inputs';
 import {Fields} from '../proof/wire';
 import {h, replace} from '../ui/dom';
-import {field} from '../ui/fields';
+import {Answers, field} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {carats, dollars, translate, translateName} from '../words/words';
 
-import {announceInput, Answers, decimalText, entriesOf, Lines, parseWeight, Section, sectionOf, sumOf, textInput} from './controls';
-
-/// The HS codes of rough diamonds. A certificate has at most one line for each.
-const hsCodes = ['710210', '710221', '710231'];
+import {announceInput, decimalText, entriesOf, Lines, parseWeight, Section, sectionOf, sumOf, textInput} from './controls';
 
 function goodsLine(values: Fields) {
   const code =

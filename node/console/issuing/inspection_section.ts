@@ -4,11 +4,11 @@ import {Inspection} from '../api/office';
 import {plainAmount} from '../formats/values';
 import {Fields, hundredths} from '../proof/wire';
 import {h} from '../ui/dom';
-import {field} from '../ui/fields';
+import {Answers, field} from '../ui/fields';
 import {translate} from '../words/words';
 
 import {messageLettersMax} from './application_form';
-import {Answers, parseWeight, Section, sectionOf, textInput, textOf} from './controls';
+import {parseWeight, Section, sectionOf, textInput, textOf} from './controls';
 import {parseParcels} from './goods_section';
 
 export interface InspectionSection extends Section {

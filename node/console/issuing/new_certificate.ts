@@ -84,7 +84,7 @@ export async function showCertificateForm(
       values,
       subject,
       asksExporter: true,
-      lastSection: (given) => numberSection(context, defaults, given),
+      lastSections: (given) => [numberSection(context, defaults, given)],
       footnote: translate('certificate_form_footnote'),
       submit
     });

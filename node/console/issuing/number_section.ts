@@ -4,10 +4,10 @@ import {Fields} from '../proof/wire';
 import {nextNumber} from '../records/next_number';
 import {complete} from '../signing/completion';
 import {h} from '../ui/dom';
-import {field} from '../ui/fields';
+import {Answers, field} from '../ui/fields';
 import {translate} from '../words/words';
 
-import {Answers, Section, sectionOf, textInput, textOf} from './controls';
+import {Section, sectionOf, textInput, textOf} from './controls';
 import {FormContext} from './form_context';
 
 /// Returns the next number, with the dates of a certificate that is issued today. Throws Refusal.

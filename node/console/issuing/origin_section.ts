@@ -1,15 +1,15 @@
 // The certificate form's section on where the diamonds come from: the participant's own mines, or its stock.
-import {plainCode, typedList} from '../formats/values';
+import {plainCode} from '../formats/values';
 import {Fields} from '../proof/wire';
 import {h} from '../ui/dom';
-import {choiceField, field} from '../ui/fields';
+import {Answers, choiceField, field} from '../ui/fields';
 import {translate} from '../words/words';
 
-import {Answers, entriesOf, Section, sectionOf, textInput, textOf, textsOf} from './controls';
-import {FormContext, parseCountry} from './form_context';
+import {entriesOf, Section, sectionOf, textInput, textOf, textsOf} from './controls';
+import {FormContext, parseCountry, parseOrigins} from './form_context';
 import {destinationIn, traderIn} from './parties_section';
 import {SourceChoice} from './source_choice';
-import {sourceOrigins} from './source_origins';
+import {sourcePreview} from './source_preview';
 
 /// The fields for the participant's own production. Several origins occur only if it has several territories.
 function productionFields(context: FormContext, values: Fields): Section {
@@ -30,7 +30,7 @@ function productionFields(context: FormContext, values: Fields): Section {
   const read = (answers: Answers) => {
     const first = origins.value.trim() === '' ? answers.required(origin, 'origin_country_missing', parseOrigin) :
                                                 answers.optional(origin, parseOrigin);
-    const further = answers.optional(origins, (text) => typedList(text).map(parseOrigin)) ?? [];
+    const further = answers.optional(origins, (text) => parseOrigins(context, text)) ?? [];
     const codes = [...new Set([...first ? [first] : [], ...further])].sort();
     return {
       ...codes.length > 1 ? {origins: codes} : {origin: codes[0]},
@@ -40,37 +40,29 @@ function productionFields(context: FormContext, values: Fields): Section {
   return {element, read, typed: () => ({origin: origin.value, origins: [origins.value], zone: zone.value})};
 }
 
-/// `goodsWeight` returns the weight typed so far, in hundredths of a carat. Call `update` with the whole form's
-/// unparsed input after each change.
-export function originSection(context: FormContext, values: Fields, goodsWeight: () => bigint): Section&{
-  update: (typed: Fields) => void
-}
-{
+/// `goodsWeight` returns the weight typed so far, in hundredths of a carat.
+export function originSection(context: FormContext, values: Fields, goodsWeight: () => bigint): Section {
   const basis = choiceField(
       translate('basis_question'), 'basis',
       [['production', translate('basis_production')], ['reexport', translate('basis_reexport')]],
       {value: textOf(values['basis'])});
   const production = productionFields(context, values);
   const sources = new SourceChoice(context, values, goodsWeight, 'reexport');
-  const origins = sourceOrigins(context);
+  const origins = sourcePreview(context, 'source-origins');
   const reexport = h('div', {class: 'stack'}, sources.element, origins.element);
 
   const update = (typed: Fields) => {
     production.element.hidden = basis.value() !== 'production';
     reexport.hidden = basis.value() !== 'reexport';
     if (reexport.hidden) return;
-    const importer = destinationIn(context, textOf(typed['importer']));
-    const hsCodes = entriesOf(typed['hs']).map(({hs}) => textOf(hs)).filter(Boolean);
-    sources.update({
-      action: 'cert.issue',
-      basis: 'reexport',
-      importer: importer ?? '',
-      // The form has no field for the exporter of an application.
-      exporter_trader: traderIn(context, textOf(typed['exporter_trader'] ?? values['exporter_trader'])),
-      issue_date: textOf(typed['issue_date']),
-      hs: hsCodes.map((hs) => ({hs}))
-    });
-    origins.update({importer, sources: sources.numbers(), hsCodes});
+    const importer = destinationIn(context, textOf(typed['importer'])) ?? '';
+    const hs = entriesOf(typed['hs']).flatMap(({hs: code}) => code ? {hs: code} : []);
+    const outline = {action: 'cert.issue', basis: 'reexport', importer, hs};
+    // The form has no field for the exporter of an application.
+    const trader = traderIn(context, textOf(typed['exporter_trader'] ?? values['exporter_trader']));
+    sources.update({...outline, exporter_trader: trader, issue_date: textOf(typed['issue_date'])});
+    const named = sources.numbers().map((number) => ({number}));
+    origins.update(named.length > 0 ? {...outline, sources: named} : null);
   };
   // A single origin goes into `origin`, where released clients expect it.
   const readReexport = async (answers: Answers) => {

@@ -7,10 +7,10 @@ import {recentTraders, suggest, Suggestion} from '../forms/suggestions';
 import {Fields} from '../proof/wire';
 import {complete, Warning} from '../signing/completion';
 import {h, replace} from '../ui/dom';
-import {field} from '../ui/fields';
+import {Answers, field} from '../ui/fields';
 import {participantName, TextKey, translate} from '../words/words';
 
-import {announceInput, Answers, Section, sectionOf, textInput} from './controls';
+import {announceInput, Section, sectionOf, textInput} from './controls';
 import {countryText, FormContext, parseCountry, traderText} from './form_context';
 
 /// The node's limits for a foreign party.

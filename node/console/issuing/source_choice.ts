@@ -1,25 +1,16 @@
 // The choice between naming the sources of a re-export or a write-off, and letting the node allocate them.
-import {unlessRefused} from '../api/ledger';
-import {concernPanel} from '../concerns/panel';
 import {Fields} from '../proof/wire';
-import {allocationCard, refusalWith} from '../signing/allocation';
-import {complete} from '../signing/completion';
 import {Child, h} from '../ui/dom';
-import {showLoaded} from '../ui/failures';
-import {choiceField} from '../ui/fields';
+import {Answers, choiceField} from '../ui/fields';
 import {alertBox} from '../ui/status';
-import {afterTyping} from '../ui/typing';
 import {translate} from '../words/words';
 
-import {Answers, decimalText, entriesOf, textOf} from './controls';
+import {decimalText, entriesOf, textOf} from './controls';
 import {DeclaredOrigins, declaredOrigins, declaredValues} from './declared_origins';
 import {FormContext} from './form_context';
-import {derivedOrigins} from './source_origins';
+import {SourcePreview, sourcePreview} from './source_preview';
 import {Sources} from './sources';
 import {StockUse} from './stock';
-
-/// The warnings that add to the table of an allocation. Most others concern the fields that a preview omits.
-const previewWarnings = ['other_traders_lots', 'small_lots_skipped'];
 
 /// Returns the form's initial values for an event's sources. Allocated sources are dropped, because in the lines for
 /// named ones they would pass as tracked.
@@ -42,22 +33,6 @@ export function sourceMethodField(values: Fields): ReturnType<typeof choiceField
   return method;
 }
 
-async function previewOf({ledger, countries, names}: FormContext, event: Fields): Promise<Child> {
-  const [completed] = await complete(ledger, [event]);
-  if (!completed) return null;
-  const {allocation, refusal, warnings, assessment} = completed;
-  const lots = allocation && allocationCard(allocation, {participants: countries, companies: names});
-  // Any other refusal is about a field that the preview omits, such as the price.
-  if (refusal && ['carats', 'allocated'].includes(refusal.field))
-    return [alertBox('blocked', h('p', {class: 'remark'}, refusalWith(refusal, allocation).message)), lots];
-  return [
-    lots, warnings.filter(({code}) => previewWarnings.includes(code)).map(({text}) => alertBox('attention', text)),
-    event['action'] === 'cert.issue' ?
-        [derivedOrigins(completed.event, countries), concernPanel(assessment, countries)] :
-        null
-  ];
-}
-
 /// Before rules version 5, it has only the lines for named sources.
 export class SourceChoice {
   readonly element: HTMLElement;
@@ -65,9 +40,7 @@ export class SourceChoice {
   private readonly named: Sources;
   private readonly declared: DeclaredOrigins;
   private readonly allocated: HTMLElement;
-  private readonly preview = h('div', {id: 'allocation-preview', class: 'stack', 'aria-live': 'polite'});
-  private readonly showPreview = afterTyping((load: () => Promise<Child>) => void showLoaded(this.preview, load));
-  private previewed = '';
+  private readonly preview: SourcePreview;
   private trader: string|undefined;
 
   /// `weight` returns the weight typed so far, in hundredths of a carat.
@@ -76,8 +49,10 @@ export class SourceChoice {
     this.method = context.fields.has('allocated') ? sourceMethodField(values) : undefined;
     this.named = new Sources(context, values, weight, use);
     this.declared = declaredOrigins(context, values, () => this.trader);
+    this.preview =
+        sourcePreview(context, 'allocation-preview', h('p', {class: 'soft'}, translate('allocation_needs_input')));
     // An allocation can include the lots of other traders, so only an officer sees it.
-    const result = context.isTrader ? alertBox('progress', translate('allocation_by_office')) : this.preview;
+    const result = context.isTrader ? alertBox('progress', translate('allocation_by_office')) : this.preview.element;
     this.allocated = h('div', {class: 'stack reveal'}, this.declared.element, result);
     this.element = h('div', {class: 'stack'}, this.method?.element, this.named.element, this.method && this.allocated);
   }
@@ -116,14 +91,7 @@ export class SourceChoice {
 
   private updatePreview(outline: Fields): void {
     const origins = this.declared.read(new Answers());
-    const given = Object.fromEntries(Object.entries(outline).filter(([, value]) => value !== ''));
-    const event = origins && this.weight() > 0n ?
-        {...given, ...origins, allocated: true, carats: decimalText(this.weight())} :
-        null;
-    if (JSON.stringify(event) === this.previewed) return;
-    this.previewed = JSON.stringify(event);
-    const advice = h('p', {class: 'soft'}, translate('allocation_needs_input'));
-    // The node may refuse the input because it is incomplete. The form reports that when it is submitted.
-    this.showPreview(async () => event ? unlessRefused(previewOf(this.context, event), null) : advice);
+    const event = {...outline, ...origins, allocated: true, carats: decimalText(this.weight())};
+    this.preview.update(origins && this.weight() > 0n ? event : null);
   }
 }

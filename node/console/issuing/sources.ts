@@ -3,12 +3,12 @@ import {plainCode} from '../formats/values';
 import {Fields, hundredths} from '../proof/wire';
 import {h, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
-import {field} from '../ui/fields';
+import {Answers, field} from '../ui/fields';
 import {tag} from '../ui/status';
 import {afterTyping} from '../ui/typing';
 import {carats, translate} from '../words/words';
 
-import {amountIn, announceInput, Answers, decimalText, entriesOf, Lines, parseWeight, sumOf, textInput} from './controls';
+import {amountIn, announceInput, decimalText, entriesOf, Lines, parseWeight, sumOf, textInput} from './controls';
 import {FormContext} from './form_context';
 import {drawableOf, Lot, StockUse} from './stock';
 import {stockPicker} from './stock_picker';

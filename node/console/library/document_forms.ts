@@ -12,17 +12,10 @@ import {reviewEvents} from '../signing/event_review';
 import {startEvent} from '../signing/event_workflow';
 import {Child, h, replace} from '../ui/dom';
 import {FieldError, formCard, unsaved} from '../ui/fields';
-import {pageHead} from '../ui/layout';
 import {progressBar} from '../ui/progress';
 import {navigate, redraw} from '../ui/router';
-import {openStep, showNotice} from '../ui/step';
+import {openForm, openStep, showNotice} from '../ui/step';
 import {actionLabel, translate} from '../words/words';
-
-function showForm(title: string, lead: Child, form: HTMLElement): void {
-  const head = pageHead(title, {lead});
-  replace(openStep(), h('div', {class: 'narrow stack'}, head, form));
-  head.querySelector('h1')?.focus();
-}
 
 /// Renders a form that leads to the review of one `document.add`, and then to the document's page. A form that
 /// begins with the choice of a file has no `saved` input.
@@ -50,7 +43,7 @@ export function openAddition(ledger: Ledger, expected?: string, file?: File): vo
   const action = actionLabel('document.add');
   const form = additionForm(ledger, action, h('div', {class: 'attach'}, field.picker.element, field.details), field);
   field.picker.acceptDrops(form);
-  showForm(action, translate(expected ? 'document_add_expected' : 'document_add_lead'), form);
+  openForm(action, translate(expected ? 'document_add_expected' : 'document_add_lead'), form);
   if (file) field.picker.choose(file);
 }
 
@@ -60,7 +53,7 @@ export async function openAudienceChange(ledger: Ledger, name: string, {digest, 
   const choice = await audienceChoice(ledger, file, {name: 'document-audience'});
   const action = translate('document_change');
   const saved = new SavedInput(ledger, {form: 'document.audience', about: file.digest});
-  showForm(action, h('bdi', {}, name), additionForm(ledger, action, choice.element, choice, saved));
+  openForm(action, h('bdi', {}, name), additionForm(ledger, action, choice.element, choice, saved));
 }
 
 export function openWithdrawal(ledger: Ledger, digest: string): Promise<void> {
@@ -86,5 +79,5 @@ export function openRepair(ledger: Ledger, digest: string): void {
   };
   const form = formCard(unsaved, [picker.element, status], translate('document_upload_again'), submit);
   picker.acceptDrops(form);
-  showForm(translate('document_upload_again'), translate('document_add_expected'), form);
+  openForm(translate('document_upload_again'), translate('document_add_expected'), form);
 }

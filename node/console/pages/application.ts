@@ -4,7 +4,7 @@ import {Ledger, Row, unlessNotFound} from '../api/ledger';
 import {Application, applications} from '../api/office';
 import {isClear} from '../concerns/concern';
 import {concernPanel} from '../concerns/panel';
-import {ApplicationCheck, approveApplication, askReason, checkApplication, editApplication, InspectionForm, inspectionForm, withImpliedAllocation} from '../issuing/application_decision';
+import {ApplicationCheck, askReason, checkApplication, editApplication, InspectionForm, inspectionForm, withImpliedAllocation} from '../issuing/application_decision';
 import {confirmWithdrawal, reviseApplication, whyNoApplications} from '../issuing/application_form';
 import {applicationSummary} from '../issuing/application_summary';
 import {attachmentWarnings, enclosuresCard} from '../issuing/enclosures_card';
@@ -128,20 +128,14 @@ function traderActions(
   ];
 }
 
-/// `check` is undefined if the key cannot issue certificates. If there is an `inspection`, it has the Approve button.
+/// `check` and `inspection` are undefined if the key cannot issue certificates. The inspection has the Approve button.
 function officerActions(
     context: FormContext, application: Application, check: ApplicationCheck|undefined,
     inspection: InspectionForm|undefined, button: StepButton): Child {
   if (!isOpen(application)) return null;
   const isWaiting = application.state === 'submitted';
   return [
-    check && !check.problem && !inspection ?
-        button('application_approve', () => approveApplication(context, application), true) :
-        null,
-    check ?
-        button(
-            'application_edit', () => editApplication(context, application, inspection), check.problem !== undefined) :
-        null,
+    inspection && button('application_edit', () => editApplication(context, application, inspection), !!check?.problem),
     isWaiting ?
         button('application_request_changes', () => askReason(context, application, 'request_changes', inspection)) :
         null,

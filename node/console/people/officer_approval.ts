@@ -9,12 +9,13 @@ import {confirmationDigits} from '../enrolment/codes';
 import {roleName} from '../enrolment/directory';
 import {displayName, liveKeys, personFacts} from '../enrolment/person';
 import {explainDailyLimit} from '../enrolment/removal';
-import {actionButtons, confirmCancellation, finishWith, openForm} from '../enrolment/steps';
+import {actionButtons, confirmCancellation, finishWith} from '../enrolment/steps';
 import {plainSigns} from '../formats/codes';
 import {reviewExactEvents} from '../signing/event_review';
 import {Child, h} from '../ui/dom';
 import {field, formCard, unsaved} from '../ui/fields';
 import {card, facts} from '../ui/layout';
+import {openForm} from '../ui/step';
 import {moment, translate} from '../words/words';
 
 /// A key that waits for an approval. It has a `registered` key after the first approval, and an `invitation` if it was

@@ -5,12 +5,12 @@ import {inviteOfficer, OfficerRole, People, Person} from '../api/people';
 import {CompanyFields, saveIfValid} from '../enrolment/company_form';
 import {addressWarning, adoptLink, correctedId} from '../enrolment/links';
 import {inviteeFields, liveKeys} from '../enrolment/person';
-import {openForm} from '../enrolment/steps';
 import {capitals} from '../formats/codes';
 import {h, withWholeIds} from '../ui/dom';
 import {field, formCard} from '../ui/fields';
 import {redirect} from '../ui/router';
 import {alertBox} from '../ui/status';
+import {openForm} from '../ui/step';
 import {TextKey, translate} from '../words/words';
 
 /// Returns what says whether a person signs exports and imports: a key, or else the invitation.

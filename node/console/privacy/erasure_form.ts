@@ -3,19 +3,13 @@
 import {Ledger, Refusal} from '../api/ledger';
 import {erase, ErasureReview, Party, Privacy, reviewErasure} from '../api/privacy';
 import {toHex} from '../proof/wire';
-import {Child, h, replace} from '../ui/dom';
+import {Child, h} from '../ui/dom';
 import {field, FieldError, formCard, unsaved} from '../ui/fields';
-import {card, facts, pageHead} from '../ui/layout';
+import {card, facts} from '../ui/layout';
 import {redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
-import {openStep} from '../ui/step';
+import {openForm} from '../ui/step';
 import {count, optionalText, TextKey, translate} from '../words/words';
-
-function showStep(title: TextKey, lead: Child, ...content: Child[]): void {
-  const place = openStep();
-  replace(place, h('div', {class: 'narrow stack'}, pageHead(translate(title), {lead}), content));
-  place.querySelector('h1')?.focus();
-}
 
 function listed(text: TextKey, items: string[]): Child {
   return items.length > 0 ? [translate(text), h('ul', {}, items.map((item) => h('li', {}, h('bdi', {}, item))))] : null;
@@ -57,8 +51,8 @@ function openReview(ledger: Ledger, party: Party, label: string, review: Erasure
   const counts = Object.entries(review.counts).map(([kind, records]): [
     string, Child
   ] => [optionalText(`personal_${kind}`) ?? kind, count(records)]);
-  showStep(
-      'erasure_review', h('b', {}, h('bdi', {}, label)), obstacles.map((text) => alertBox('blocked', text)),
+  openForm(
+      translate('erasure_review'), h('b', {}, h('bdi', {}, label)), obstacles.map((text) => alertBox('blocked', text)),
       warnings.map((text) => alertBox('attention', text)), card(translate('erasure_counts'), facts(counts)),
       obstacles.length === 0 ? confirmation(ledger, party) : null);
 }
@@ -93,5 +87,5 @@ export function openErasureForm(ledger: Ledger, parties: Privacy['parties']): vo
     }
   };
   const content = [field(translate('erasure_party'), select, {hint: translate('erasure_party_hint')}), namePart];
-  showStep('erasure_start', null, formCard(unsaved, content, translate('erasure_review'), submit));
+  openForm(translate('erasure_start'), null, formCard(unsaved, content, translate('erasure_review'), submit));
 }

@@ -1,17 +1,16 @@
 // The fields of the form that records a printed certificate, in the certificate's order. What few certificates need is
 // folded, and a field for a reason appears only when the ledger asks for it.
-import {Attachment} from '../documents/attachments';
 import {FormContext as InputContext, Input} from '../forms/input_types';
 import {isMandatory, valueInput} from '../forms/inputs';
 import {causeFields} from '../forms/recording_advice';
 import {recentTraders, suggest, Suggestion} from '../forms/suggestions';
-import {Answers, entriesOf, Section, sectionOf, textInput, textsOf} from '../issuing/controls';
+import {entriesOf, Section, sectionOf, textInput, textsOf} from '../issuing/controls';
 import {FormContext, traderText} from '../issuing/form_context';
 import {goodsSection} from '../issuing/goods_section';
 import {foreignPartyInputs, parseTrader} from '../issuing/parties_section';
 import {Fields} from '../proof/wire';
 import {h} from '../ui/dom';
-import {field} from '../ui/fields';
+import {Answers, field} from '../ui/fields';
 import {translate} from '../words/words';
 
 /// Returns the inputs for those of these fields that the network's rules version has, by their JSON names.
@@ -102,12 +101,13 @@ function reasons(values: Fields, inputsFor: InputsFor, isReplacement: boolean): 
 }
 
 /// `values` has fields of `cert.record`, and may have `exporter_name`, `exporter_address` and `total_differs`. A
-/// replacement also asks for the `cause` with which the old record is voided.
-export function recordSections(context: FormContext, values: Fields, isReplacement: boolean):
-    {sections: Section[], attachments: () => Attachment[]} {
+/// replacement also asks for the `cause` with which the old record is voided. Each file chooser adds itself to
+/// `attachments`.
+export function recordSections(
+    context: FormContext, values: Fields, isReplacement: boolean, attachments: InputContext['attachments']): Section[] {
   const {ledger, schema: {messages}, participants} = context;
   const event = 'cert.record';
-  const shared: InputContext = {ledger, event, participants, current: () => ({}), hidden: {}, attachments: []};
+  const shared: InputContext = {ledger, event, participants, current: () => ({}), hidden: {}, attachments};
   const fields = [...messages['CertificateRecordPrinted'] ?? [], ...messages['CertificateVoidRecord'] ?? []];
   const inputsFor: InputsFor = (...names) => new Map(names.flatMap((json): [string, Input][] => {
     const one = fields.find((other) => other.json === json);
@@ -116,9 +116,8 @@ export function recordSections(context: FormContext, values: Fields, isReplaceme
     return [[json, valueInput(shared, {field: one, scope: event, name: one.name, preset: values[json], isRequired})]];
   }));
   const {name, address} = foreignPartyInputs('exporter', values);
-  const sections = [
+  return [
     numberAndDates(inputsFor), partiesAndOrigin(context, values, inputsFor, name), printedGoods(values),
     rareDetails(context, inputsFor, address), reasons(values, inputsFor, isReplacement)
   ];
-  return {sections, attachments: () => shared.attachments.flatMap((chosen) => chosen() ?? [])};
 }

@@ -1,22 +1,22 @@
 // The importing officer's path from a printed certificate to its signed record.
-import {SavedInput} from '../account/saved_input';
 import {correctionPage} from '../api/corrections';
 import {Ledger, Refusal, unlessRefused} from '../api/ledger';
 import {ForeignParty} from '../api/office';
 import {certificateNumber, plainSigns} from '../formats/codes';
+import {FormContext as InputContext} from '../forms/input_types';
 import {afterPriceWarning} from '../forms/price_warning';
 import {recordingAdvice, wantedCause} from '../forms/recording_advice';
 import {fieldErrorOf} from '../forms/refusals';
 import {typedFacts} from '../issuing/application_summary';
-import {controlsByPath, revealed} from '../issuing/certificate_form';
-import {Answers, textOf, textsOf} from '../issuing/controls';
+import {controlsByPath, sectionForm} from '../issuing/certificate_form';
+import {textOf, textsOf} from '../issuing/controls';
 import {countryText, FormContext, loadFormContext, traderText} from '../issuing/form_context';
 import {Fields} from '../proof/wire';
 import {complete} from '../signing/completion';
 import {reviewEvents, ReviewOptions} from '../signing/event_review';
 import {ownRecordIds} from '../signing/recorded_exporter';
 import {Child, h, link, replace} from '../ui/dom';
-import {FieldError, formCard} from '../ui/fields';
+import {Answers, FieldError} from '../ui/fields';
 import {card, pageHead} from '../ui/layout';
 import {navigate} from '../ui/router';
 import {translate} from '../words/words';
@@ -106,28 +106,18 @@ function addCountryCode(form: HTMLElement, event: Fields, {errors}: Answers): vo
 }
 
 function recordForm(context: FormContext, start: Start): HTMLFormElement {
-  const values = withNames(context, start.values);
-  let fields = recordSections(context, values, !!start.replaces);
-  const typed = (): Fields => Object.assign({}, ...fields.sections.map((section) => section.typed()));
-  const restore = (earlier: Fields) => {
-    const replaced = fields.sections;
-    fields = recordSections(context, {...values, ...earlier}, !!start.replaces);
-    fields.sections.forEach(({element}, at) => replaced[at]?.element.replaceWith(element));
-  };
-  const saved = new SavedInput(context.ledger, {...start.subject, contents: {typed, restore}});
-  const submit = async () => {
-    const answers = new Answers();
-    const event: Fields = {action: 'cert.record'};
-    for (const section of fields.sections)
-      for (const [name, value] of Object.entries(await section.read(answers)))
-        if (value !== undefined) event[name] = value;
-    addCountryCode(form, event, answers);
-    if (answers.errors.length > 0) return revealed(answers.errors);
-    return review(context, start, event, typed(), {saved, attachments: fields.attachments()})
-        .catch((error: unknown) => revealed([refusalIn(context, form, event, error)]));
-  };
-  const form: HTMLFormElement = formCard(
-      saved, fields.sections.map(({element}) => element), translate('go_on'), submit, translate('check_follows'));
+  const files: InputContext['attachments'] = [];
+  const form: HTMLFormElement = sectionForm(context, {
+    values: withNames(context, start.values),
+    subject: start.subject,
+    sections: (values) => recordSections(context, values, !!start.replaces, files),
+    check: (event, answers) => addCountryCode(form, event, answers),
+    submit: (event, saved, typed) => {
+      const attachments = files.flatMap((chosen) => chosen() ?? []);
+      return review(context, start, {action: 'cert.record', ...event}, typed, {saved, attachments})
+          .catch((error: unknown) => [refusalIn(context, form, event, error)]);
+    }
+  });
   form.classList.add('certificate', 'recording');
   return form;
 }

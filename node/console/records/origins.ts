@@ -19,6 +19,17 @@ export function originsIn(row: Partial<Cells<'origin'|'origins'|'unknown_origin'
   };
 }
 
+/// Reads the origins of an event.
+export function originsOf({origin, origins, unknown_origin: hasUnknown}: Fields): Origins {
+  return {codes: [origin, origins].flat().filter(Boolean).map(String), hasUnknown: hasUnknown === true};
+}
+
+/// Returns the origins of an event as a certificate states them, or "" if it has none. `known` has names by code.
+export function statedOrigins(event: Fields, known: Map<string, string>): string {
+  const origins = originsOf(event);
+  return originNames(origins).length > 0 ? originsText(origins, (code) => territoryName(code, known)) : '';
+}
+
 /// Returns a territory's localised name. `known` maps participant codes to names.
 export function territoryName(code: string, known: Map<string, string>): string {
   return participantName(code, known.get(code) ?? countryName(code));
@@ -50,8 +61,8 @@ export function originChoices(known: Map<string, string>): Map<string, string> {
 
 /// Returns `known` with the names of the event's origins added, which need not be participants. eventTable() cannot
 /// look them up itself, because the list of countries is too large for the public page.
-export function withOriginNames(known: Map<string, string>, {origin = [], origins = []}: Fields): Map<string, string> {
-  const codes = [origin, origins].flat().map(String);
+export function withOriginNames(known: Map<string, string>, event: Fields): Map<string, string> {
+  const {codes} = originsOf(event);
   return new Map([...codes.map((code): [string, string] => [code, territoryName(code, known)]), ...known]);
 }
 

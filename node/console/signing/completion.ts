@@ -71,22 +71,14 @@ export interface Completed {
   record?: Completed|undefined;                     ///< the event that must record the row's printed certificate first
 }
 /// One event in the node's JSON response.
-interface CompletedJson extends Partial<Assessment> {
-  event?: Fields;
-  plaintext?: Fields;
-  seed?: string;
-  first_seed?: string;
-  dropped?: string;
-  filled?: string[];
-  doubts?: WarningJson[];
-  stops?: string[];
-  refusal?: RefusalJson;
-  on_ledger?: boolean;
-  correction?: Correction;
-  allocation?: Allocation;
-  plan?: RowPlan;
-  record?: CompletedJson;
-}
+type CompletedJson = Omit<api.CompletedEvent, 'record'|'event'|'plaintext'|'concerns'>&Partial<Assessment>&
+    Pick<Completed, 'refusal'|'correction'|'allocation'|'plan'>&
+    {event: Fields, plaintext?: Fields, record?: CompletedJson};
+
+/// Limits for one request. A node accepts 128 KiB and 1,000 events, but smaller requests update a progress bar more
+/// often.
+export const requestBytesMax = 100 * 1024;
+export const requestEventsMax = 250;
 
 /// What a request tells the node besides its events.
 export interface CompletionOptions {

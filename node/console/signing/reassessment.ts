@@ -1,16 +1,12 @@
 // Assesses events again at the moment of signing, because a review can stay open while a concern or a warning arises.
-import {batches} from '../api/batches';
+import {batches, jsonBytesOf} from '../api/batches';
 import {Correction} from '../api/corrections';
 import {Ledger} from '../api/ledger';
 import {Assessment, Concern} from '../concerns/concern';
 import {Fields} from '../proof/wire';
 
 import {Allocation, drawsOf} from './allocation';
-import {complete, CompletionOptions, hasNewWarning, Warning} from './completion';
-
-/// Limits for one request to /v1/complete, which accepts 128 KiB.
-const requestBytesMax = 100 * 1024;
-const requestEventsMax = 250;
+import {complete, CompletionOptions, hasNewWarning, requestBytesMax, requestEventsMax, Warning} from './completion';
 
 /// An event as it was sent to the node for its review, with what that review showed.
 export interface Reviewed {
@@ -23,7 +19,6 @@ export interface Reviewed {
 
 const identity = ({code, level, source, at}: Concern) => JSON.stringify([code, level, source, at]);
 const effectOf = (one?: Correction) => JSON.stringify(one && [one.id, one.state, one.missing, one.changes]);
-const bytesOf = ({event}: Reviewed) => new TextEncoder().encode(JSON.stringify(event)).length;
 
 /// Returns true if the node now finds a stop, a check or a warning that the review did not show, or another effect of a
 /// correction, or if it now allocates other lots. The caller must then
@@ -31,7 +26,7 @@ const bytesOf = ({event}: Reviewed) => new TextEncoder().encode(JSON.stringify(e
 /// concern themselves. `options` must be those of the review. Throws Refusal.
 export async function hasNewConcerns(
     ledger: Ledger, all: Reviewed[], options: CompletionOptions = {}): Promise<boolean> {
-  for (const some of batches(all, bytesOf, requestBytesMax, requestEventsMax)) {
+  for (const some of batches(all, ({event}) => jsonBytesOf(event), requestBytesMax, requestEventsMax)) {
     const completed = await complete(ledger, some.map(({event}) => event), options);
     const hasNew = ({assessment, warnings, correction, allocation}: Reviewed, at: number) => {
       if (allocation && drawsOf(allocation) !== drawsOf(completed[at]?.allocation)) return true;

@@ -1,10 +1,9 @@
 // The form on which an officer records polishing or a loss.
-import {SavedInput} from '../account/saved_input';
 import {Ledger, Refusal} from '../api/ledger';
 import {fieldErrorOf} from '../forms/refusals';
 import {suggest} from '../forms/suggestions';
-import {controlsByPath} from '../issuing/certificate_form';
-import {amountIn, Answers, parseWeight, textInput, textOf} from '../issuing/controls';
+import {controlsByPath, sectionForm} from '../issuing/certificate_form';
+import {amountIn, parseWeight, textInput, textOf} from '../issuing/controls';
 import {FormContext, loadFormContext, traderText} from '../issuing/form_context';
 import {ownTraders, parseTrader, traderIn} from '../issuing/parties_section';
 import {SourceChoice, sourceValues} from '../issuing/source_choice';
@@ -14,7 +13,7 @@ import {hasWriteOffs, mayWriteOff, writeOffsPage} from '../records/write_offs';
 import {sharedDrafts} from '../signing/drafts';
 import {reviewEvent} from '../signing/event_review';
 import {h, link, replace} from '../ui/dom';
-import {choiceField, field, FieldError, formCard} from '../ui/fields';
+import {Answers, choiceField, field, FieldError} from '../ui/fields';
 import {backLink, pageHead} from '../ui/layout';
 import {redirect} from '../ui/router';
 import {alertBox} from '../ui/status';
@@ -55,21 +54,15 @@ function writeOffFields(context: FormContext, values: Fields) {
     kind: kind.value() ?? '',
     cause: cause.value.trim()
   });
-  element.addEventListener('input', update);
-  update();
-
-  const read = async (answers: Answers) => {
-    const event = {
-      action,
-      trader: answers.optional(trader, (text) => parseTrader(context, text, 'write_off_trader_unknown')),
-      kind: kind.value() ?? answers.reject(kind.element, translate('write_off_kind_missing')),
-      carats: answers.required(weight, 'goods_weight_missing', parseWeight),
-      write_off_date: answers.required(date, 'write_off_date_missing', String),
-      ...await sources.read(answers),
-      cause: answers.optional(cause, String)
-    };
-    return Object.fromEntries(Object.entries(event).filter(([, value]) => value !== undefined)) as Fields;
-  };
+  const read = async (answers: Answers) => ({
+    action,
+    trader: answers.optional(trader, (text) => parseTrader(context, text, 'write_off_trader_unknown')),
+    kind: kind.value() ?? answers.reject(kind.element, translate('write_off_kind_missing')),
+    carats: answers.required(weight, 'goods_weight_missing', parseWeight),
+    write_off_date: answers.required(date, 'write_off_date_missing', String),
+    ...await sources.read(answers),
+    cause: answers.optional(cause, String)
+  });
   const typed = (): Fields => ({
     trader: trader.value,
     kind: kind.value() ?? '',
@@ -78,7 +71,7 @@ function writeOffFields(context: FormContext, values: Fields) {
     cause: cause.value,
     ...sources.typed()
   });
-  return {element, read, typed};
+  return {element, read, typed, update};
 }
 
 function openRecorded({id}: Fields): void {
@@ -94,25 +87,14 @@ function errorOf(error: unknown, controls: Record<string, HTMLElement|undefined>
 }
 
 function writeOffForm(context: FormContext, start: Fields, draftId: number|undefined): HTMLElement {
-  const {ledger} = context;
   const values = {...start, ...sourceValues(context, start), trader: traderText(context, textOf(start['trader']))};
-  let fields = writeOffFields(context, values);
-  const restore = (earlier: Fields) => {
-    const {element} = fields;
-    fields = writeOffFields(context, earlier);
-    element.replaceWith(fields.element);
-  };
-  const contents = {typed: () => fields.typed(), restore};
-  const about = draftId === undefined ? '' : 'draft';
-  const saved = new SavedInput(ledger, {form: action, about, link: location.search, contents});
-  const submit = async () => {
-    const answers = new Answers();
-    const event = await fields.read(answers);
-    if (answers.errors.length > 0) return answers.errors;
-    return reviewEvent(ledger, event, {done: openRecorded, saved, followUp: {draftId}})
-        .catch((error: unknown) => [errorOf(error, controlsByPath(context, action, form))]);
-  };
-  const form: HTMLElement = formCard(saved, fields.element, translate('go_on'), submit, translate('check_follows'));
+  const form: HTMLElement = sectionForm(context, {
+    values,
+    subject: {form: action, about: draftId === undefined ? '' : 'draft', link: location.search},
+    sections: (given) => [writeOffFields(context, given)],
+    submit: (event, saved) => reviewEvent(context.ledger, event, {done: openRecorded, saved, followUp: {draftId}})
+                                  .catch((error: unknown) => [errorOf(error, controlsByPath(context, action, form))])
+  });
   return form;
 }
 

@@ -12,7 +12,7 @@ import {acknowledgementIn, comparison, Measured} from '../records/comparison';
 import {Certificate} from '../records/origins';
 import {reviewEvent} from '../signing/event_review';
 import {Child, h} from '../ui/dom';
-import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields';
+import {Answers, choiceField, field, FieldError, formCard} from '../ui/fields';
 import {card, padded} from '../ui/layout';
 import {navigate} from '../ui/router';
 import {showNotice} from '../ui/step';
@@ -30,20 +30,6 @@ export interface Shipment {
 
 /// The limit of the field `cause` in the event `receipt.dispute`.
 const disputeBytesMax = 200;
-
-/// Returns the control's normalized text. If it is empty or invalid, adds an error to `errors`.
-function readValue(
-    control: HTMLInputElement|HTMLTextAreaElement, missing: TextKey, errors: FieldError[],
-    normalize = (text: string) => text): string {
-  try {
-    const text = control.value.trim();
-    if (!text) throw new Error(translate(missing));
-    return normalize(text);
-  } catch (error) {
-    errors.push({control, message: messageOf(error)});
-    return '';
-  }
-}
 
 function yesOrNo(
     legend: TextKey, name: string, hint?: string, others: [string, string][] = []): ReturnType<typeof choiceField> {
@@ -89,14 +75,14 @@ class Findings {
         field(translate('my_value_label'), this.value, {hint, unit: translate('usd'), isOptional: true}));
   }
 
-  /// Returns the event `receipt.acknowledge`, which is valid only if nothing was added to `errors`.
-  read(errors: FieldError[]): Fields {
-    const weight = readValue(this.weight, 'my_weight_missing', errors, (text) => plainAmount(text, '_centicarats'));
-    if (weight === '0.00') errors.push({control: this.weight, message: translate('my_weight_zero')});
-    if (!this.seals.value()) errors.push({control: this.seals.element, message: translate('my_seals_missing')});
-    const parcels = readValue(this.parcels, 'my_parcels_missing', errors, plainCount);
-    const usd = this.value.value.trim() &&
-        readValue(this.value, 'my_value_label', errors, (text) => plainAmount(text, '_cents'));
+  /// Returns the event `receipt.acknowledge`, which is valid only if `answers` got no error.
+  read(answers: Answers): Fields {
+    const weight =
+        answers.required(this.weight, 'my_weight_missing', (text) => plainAmount(text, '_centicarats')) ?? '';
+    if (weight === '0.00') answers.reject(this.weight, translate('my_weight_zero'));
+    if (!this.seals.value()) answers.reject(this.seals.element, translate('my_seals_missing'));
+    const parcels = answers.required(this.parcels, 'my_parcels_missing', plainCount) ?? '';
+    const usd = answers.optional(this.value, (text) => plainAmount(text, '_cents'));
     return {
       action: 'receipt.acknowledge',
       number: String(this.shipment.certificate['number']),
@@ -151,11 +137,10 @@ export function confirmationForm(shipment: Shipment, saved: SavedInput): HTMLEle
   const findings = new Findings(shipment);
   const comment = h('textarea', {name: 'comment', rows: 2});
   const submit = async () => {
-    const errors: FieldError[] = [];
-    const event = findings.read(errors);
-    return errors.length > 0 ?
-        errors :
-        reviewFindings(shipment, findings, event, {kind: 'comment', text: comment.value.trim()}, saved);
+    const answers = new Answers();
+    const event = findings.read(answers);
+    if (answers.errors.length > 0) return answers.errors;
+    return reviewFindings(shipment, findings, event, {kind: 'comment', text: comment.value.trim()}, saved);
   };
   const commentField = field(translate('my_comment'), comment, {hint: translate('my_remark_hint'), isOptional: true});
   return formCard(
@@ -172,11 +157,11 @@ export function discrepancyForm(shipment: Shipment, saved: SavedInput): HTMLElem
   const description = h('textarea', {name: 'description', rows: 4});
   const hasFindings = () => arrived?.value() === 'yes';
   const submit = async () => {
-    const errors: FieldError[] = [];
-    if (arrived && !arrived.value()) errors.push({control: arrived.element, message: translate('my_arrived_missing')});
-    const event = hasFindings() ? findings.read(errors) : undefined;
-    const text = readValue(description, 'my_description_missing', errors);
-    if (errors.length > 0) return errors;
+    const answers = new Answers();
+    if (arrived && !arrived.value()) answers.reject(arrived.element, translate('my_arrived_missing'));
+    const event = hasFindings() ? findings.read(answers) : undefined;
+    const text = answers.required(description, 'my_description_missing', String) ?? '';
+    if (answers.errors.length > 0) return answers.errors;
     if (event) return reviewFindings(shipment, findings, event, {kind: 'discrepancy', text}, saved);
     await addRemark(shipment.ledger, {number: String(certificate['number']), kind: 'discrepancy', text});
     saved.discard();
@@ -202,11 +187,11 @@ export function disputeForm({ledger, certificate, byOffice}: Shipment, saved: Sa
   const cause = h('textarea', {name: 'cause', rows: 3});
   const number = String(certificate['number']);
   const submit = async () => {
-    const errors: FieldError[] = [];
-    const text = readValue(cause, 'my_dispute_missing', errors, (typed) => typed.replace(/\s+/g, ' '));
+    const answers = new Answers();
+    const text = answers.required(cause, 'my_dispute_missing', (typed) => typed.replace(/\s+/g, ' ')) ?? '';
     if (new TextEncoder().encode(text).length > disputeBytesMax)
-      errors.push({control: cause, message: translate('my_dispute_long', {count: disputeBytesMax})});
-    if (errors.length > 0) return errors;
+      answers.reject(cause, translate('my_dispute_long', {count: disputeBytesMax}));
+    if (answers.errors.length > 0) return answers.errors;
     return reviewEvent(ledger, {action: 'receipt.dispute', number, cause: text}, {
       content: card(translate('my_figures'), comparison(certificate, byOffice)),
       saved,

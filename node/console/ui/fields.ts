@@ -1,5 +1,5 @@
 // Form fields and their errors. A form lists all of its errors in one summary, and repeats each beside its field.
-import {translate, translateCount} from '../words/words';
+import {TextKey, translate, translateCount} from '../words/words';
 
 import {Child, h, replace} from './dom';
 import {icon} from './icons';
@@ -104,6 +104,31 @@ export function showErrors(form: HTMLElement, errors: FieldError[]): boolean {
 /// Returns the message of anything that was thrown.
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
+}
+
+/// Parses a form's answers, and collects all errors instead of stopping at the first.
+export class Answers {
+  readonly errors: FieldError[] = [];
+
+  reject(control: HTMLElement, message: string): undefined {
+    this.errors.push({control, message});
+    return undefined;
+  }
+
+  /// Returns undefined if the control is empty, or if `parse` throws.
+  optional<T>(control: Control, parse: (text: string) => T): T|undefined {
+    const text = control.value.trim();
+    try {
+      return text === '' ? undefined : parse(text);
+    } catch (error) {
+      return this.reject(control, messageOf(error));
+    }
+  }
+
+  /// Like optional(), and reports the error `missing` if the control is empty.
+  required<T>(control: Control, missing: TextKey, parse: (text: string) => T): T|undefined {
+    return control.value.trim() === '' ? this.reject(control, translate(missing)) : this.optional(control, parse);
+  }
 }
 
 /// Saves the input of a form. See account/saved_input.ts.

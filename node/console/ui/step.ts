@@ -4,6 +4,7 @@ import {translate} from '../words/words';
 
 import {append, Child, h} from './dom';
 import {icon} from './icons';
+import {pageHead} from './layout';
 import {alertBox} from './status';
 
 /// An entry in the browser's history: that of a page, at depth 0, or one that a step has added to it. An entry outlasts
@@ -76,6 +77,14 @@ export function openStep(backText = translate('back')): HTMLElement {
   document.querySelector('main')?.append(step);
   scrollTo(0, 0);
   return place;
+}
+
+/// Opens a step in the width of a form, and focuses its heading. Returns the element that has the content.
+export function openForm(title: string, lead: Child, ...content: Child[]): HTMLElement {
+  const column = h('div', {class: 'narrow stack'}, pageHead(title, {lead}), content);
+  openStep().append(column);
+  column.querySelector('h1')?.focus();
+  return column;
 }
 
 /// Removes the step that contains `inside`. Drawing the page again also removes all steps.
