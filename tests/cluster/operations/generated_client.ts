@@ -29,8 +29,8 @@ export async function otherCalls(): Promise<void> {
   const completed = await client.POST('/v1/complete', {body: {key: 'BW', day: '2027-01-31', events: []}});
   const companies = await client.GET('/v1/office/companies');
   console.log(completed.data!.events[0].bytes?.length, companies.data!.companies[0].name.length);
-  // @ts-expect-error: the day is required.
-  await client.POST('/v1/complete', {body: {key: 'BW', events: []}});
+  // @ts-expect-error: the key is required.
+  await client.POST('/v1/complete', {body: {day: '2027-01-31', events: []}});
   // @ts-expect-error: a weight is a number.
   await client.GET('/v1/certificates', {params: {query: {weight_centicarats: 'eight'}}});
   // @ts-expect-error: a certificate has no such state.
