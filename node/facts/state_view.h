@@ -25,12 +25,14 @@ class StateView final : public StateReader {
   const StateLister* const lister_;
 };
 
-/// Returns `state` with the changes of a dry run. REQUIRES: both arguments outlive the result.
-inline StateView state_with(const StateReader& state, const StateChanges& changes) {
-  return StateView([&state, &changes](std::string_view key) {
+/// Returns `state` with the changes of a dry run. REQUIRES: the arguments outlive the result.
+inline StateView state_with(const StateReader& state, const StateChanges& changes,
+                            const StateLister* lister = nullptr) {
+  const auto read = [&state, &changes](std::string_view key) {
     const auto change = changes.find(key);
     return change == changes.end() ? state.get(key) : change->second;
-  });
+  };
+  return StateView(read, lister);
 }
 
 }  // namespace kimberlite::facts

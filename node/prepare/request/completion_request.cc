@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <map>
 #include <memory>
 #include <utility>
 
@@ -11,9 +10,7 @@
 #include "node/facts/rules_view.h"
 #include "node/facts/state_view.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/state_key.h"
 #include "node/prepare/advice.h"
-#include "node/prepare/corrections/blocking_reexports.h"
 #include "node/prepare/corrections/defaults.h"
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/dry_run.h"
@@ -21,9 +18,11 @@
 #include "node/prepare/encryption.h"
 #include "node/prepare/on_ledger.h"
 #include "node/prepare/preparer.h"
+#include "node/prepare/request/senders_ledger.h"
 #include "node/prepare/rows/cancelled_rows.h"
 #include "node/prepare/rows/corrected_lines.h"
 #include "node/prepare/rows/row_planner.h"
+#include "node/prepare/stock/write_off_move.h"
 #include "node/prepare/warnings/quorum_warning.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
@@ -83,52 +82,15 @@ json::object completed_to_json(const v1::Event& event, const json::object& typed
   return with_cleared_fields(std::move(object), typed);
 }
 
-const PrintedRow* printed_row_in(const TypedEvent& one) {
-  return one.row && one.row->facts.printed ? &*one.row->facts.printed : nullptr;
-}
-
 bool states_a_price(const TypedEvent& one) {
   const auto has_price = [](const Result<v1::Event>& event) { return event && has_plaintext_price(*event); };
-  const PrintedRow* printed = printed_row_in(one);
+  const PrintedRow* printed = one.printed();
   if (one.row && one.row->facts.stated) {
     const v1::CertificateRecord& stated = *one.row->facts.stated;
     const auto is_priced = [](const auto& goods) { return goods.value_cents() != 0; };
     if (is_priced(stated) || std::ranges::any_of(stated.hs_lines(), is_priced)) return true;
   }
   return has_price(one.event) || (printed != nullptr && has_price(printed->record));
-}
-
-/// Adds the details of each row to its event. Fails with BAD_REQUEST.
-Result<void> add_rows(const json::value& rows, CompletionRequest& request) {
-  if (!request.dry_run_key)
-    return fail(Reason::BAD_REQUEST, "rows", "the rows of a register need a dry run", R"(Add "try": true.)");
-  if (!rows.is_array() || rows.get_array().size() != request.events.size())
-    return fail(Reason::BAD_REQUEST, "rows", "expected a list with one object for each event");
-  for (std::size_t at = 0; at < request.events.size(); ++at) {
-    TypedEvent& one = request.events[at];
-    const std::string place = "rows[" + std::to_string(at) + "]";
-    TRY_ASSIGN(one.row, parse_row_details(rows.get_array()[at], place));
-    if (printed_row_in(one) != nullptr && one.event && !one.event->has_receipt_confirm())
-      return fail(Reason::BAD_REQUEST, place, "only the row of a receipt.confirm event can have a printed certificate");
-  }
-  return {};
-}
-
-Result<void> add_cancelled(const json::value& numbers, CompletionRequest& request) {
-  const json::array* list = numbers.if_array();
-  if (list == nullptr || list->size() > kCompletedEventsMax || !std::ranges::all_of(*list, &json::value::is_string))
-    return fail(
-        Reason::BAD_REQUEST, "cancelled",
-        "expected a list of at most " + std::to_string(kCompletedEventsMax) + R"( numbers such as "BW-0002601")");
-  for (const json::value& number : *list) request.cancelled.emplace_back(number.get_string());
-  return {};
-}
-
-Result<bool> flag_in(const json::object& request, const std::string& name) {
-  const json::value* flag = request.if_contains(name);
-  if (flag != nullptr && !flag->is_bool())
-    return fail(Reason::BAD_REQUEST, name, "expected true or false, without quotes");
-  return flag != nullptr && flag->get_bool();
 }
 
 /// Completes the events of one request, in order.
@@ -141,11 +103,11 @@ class RequestCompleter {
         is_confidential_(has_confidential_values(context.state)),
         preparer_(context.lookups, request.events.size()),
         rows_(context.lookups) {
-    if (const auto record = revealed_.get("key/" + request.key)) signer_.ParseFromString(*record);
+    if (const auto record = ledger_.revealed.get("key/" + request.key)) signer_.ParseFromString(*record);
     party_ = is_party_code(request.key) ? request.key : signer_.party();
     std::vector<const v1::Event*> events;
     for (const TypedEvent& one : request.events) {
-      const PrintedRow* printed = printed_row_in(one);
+      const PrintedRow* printed = one.printed();
       if (const Result<v1::Event>& stated = printed != nullptr ? printed->record : one.event)
         events.push_back(&*stated);
       if (one.event) rows_.announce(*one.event);
@@ -172,7 +134,7 @@ class RequestCompleter {
   [[nodiscard]] json::array warnings_about_cancelled() const {
     std::vector<EventWarning> warnings;
     for (const std::string& number : request_.cancelled)
-      if (auto warning = cancelled_row_warning(visible_, {party_, now_}, number))
+      if (auto warning = cancelled_row_warning(ledger_.visible, {party_, now_}, number))
         warnings.push_back(*std::move(warning));
     return warnings_to_json(warnings);
   }
@@ -245,17 +207,17 @@ class RequestCompleter {
       return result;
     };
     if (match.rejection) return reject(*match.rejection);
-    if (auto unfinished = unfinished_correction(pending_, now_, match.correction))
+    if (auto unfinished = unfinished_correction(ledger_.stored, now_, match.correction))
       return reject(*std::move(unfinished));
     if (match.is_on_ledger) {
-      plan.comparison.uncompared.merge(find_on_ledger(revealed_, *one.event, party_).comparison.uncompared);
+      plan.comparison.uncompared.merge(find_on_ledger(ledger_.revealed, *one.event, party_).comparison.uncompared);
       return with_warning(unsent_entry(one, "on_ledger", true));
     }
     TRY_ASSIGN(json::object entry, entry_for_event(one, &plan));
     if (entry.contains("refusal")) return entry;
     if (!entry.at("stops").get_array().empty()) return with_warning(std::move(entry));
     // A client reports each row that it has signed as done, which a pending correction is not.
-    if (auto unfinished = unfinished_correction(pending_, now_, rows_.note_accepted(ledger_, listed))) {
+    if (auto unfinished = unfinished_correction(ledger_.stored, now_, rows_.note_accepted(ledger_, listed))) {
       unfinished->why = "needs_signatures";
       unfinished->values.erase("correction");
       unfinished->cause.message = Explanation("this correction needs further signatures, so a row cannot complete it",
@@ -277,14 +239,14 @@ class RequestCompleter {
     add_to_json(review.advice, entry);
 
     const Result<v1::Event> to_sign = is_confidential_ ? encrypt_into(review.event, one.typed, entry) : review.event;
-    if (review.repeated || (one.row && repeats_correction(revealed_, review.event))) {
+    if (review.repeated || (one.row && repeats_correction(ledger_.revealed, review.event))) {
       entry["on_ledger"] = true;
       if (review.repeated) entry["correction"] = review_to_json(*review.repeated);
       return entry;
     }
-    const CorrectionReader corrections{pending_, revealed_, now_};
+    const CorrectionReader corrections{ledger_.stored, ledger_.revealed, now_};
     const bool reviews = request_.dry_run_key && involves_correction(review.event) &&
-                         facts::is_in_force(pending_, RulesFeature::kCorrections);
+                         facts::is_in_force(ledger_.stored, RulesFeature::kCorrections);
     // A register leaves a stopped row out, so later rows must not see its effects.
     const bool is_left_out = one.row && !review.advice.stops.empty();
     Result<void> outcome;
@@ -300,8 +262,9 @@ class RequestCompleter {
         entry["correction"] = review_to_json(*correction);
       return entry;
     }
-    name_blocking_reexports(context_.lookups.stock, review.event, reason_name(outcome.error().reason),
-                            outcome.error().field, outcome.error().message);
+    const RefusedEvent refused{review.refusal || !to_sign ? review.event : *to_sign, party_, request_.dry_run_key,
+                               context_.status.chain_id, context_.status.block};
+    const auto move = preparer_.explain(ledger_, refused, outcome.error());
     EarlierEvent earlier = request_.dry_run_key ? find_earlier(one, review.event) : EarlierEvent();
     if (plan != nullptr) plan->comparison.uncompared.merge(earlier.comparison.uncompared);
     if (plan != nullptr && earlier.explains(reason_name(outcome.error().reason))) {
@@ -317,6 +280,7 @@ class RequestCompleter {
       return std::unexpected(stale_node_error(context_.status.why));
     else
       entry["refusal"] = error_to_json(outcome.error());
+    if (move && !one.row && entry.contains("refusal")) entry["move"] = to_json(*move);
     return entry;
   }
 
@@ -334,61 +298,18 @@ class RequestCompleter {
             .may_allocate = signer_.kind() == v1::KEY_KIND_BODY || party_ == request_.key,
             .further_lots = request_.events.size() == 1 ? kPreviewedLotsMax : 0,
             .keeps_consignee_name = request_.keeps_consignee_name || (one.row && one.row->keeps_consignee_name),
-            .is_of_register = printed_row_in(one) != nullptr};
-  }
-
-  /// Returns a record after the events that the dry run has applied so far.
-  [[nodiscard]] std::optional<std::string> pending_record(std::string_view key) const {
-    const auto change = changes_.find(key);
-    return change == changes_.end() ? context_.state.get(key) : change->second;
-  }
-
-  [[nodiscard]] std::optional<std::string> redacted(std::string_view key, std::optional<std::string> value) const {
-    if (!context_.redact_record) return value;
-    return context_.redact_record(key, std::move(value));
-  }
-
-  [[nodiscard]] facts::Audience audience() const {
-    facts::Audience reader{.messages = context_.messages};
-    if (context_.redact_record)
-      reader.may_read = [this](const std::string& key) { return redacted(key, pending_record(key)).has_value(); };
-    return reader;
-  }
-
-  /// Returns a record as the sender may see it, with the prices that the sender may open.
-  [[nodiscard]] std::optional<std::string> shown(const StateReader& state, std::string_view key) const {
-    const facts::StateView visible([&](std::string_view name) { return redacted(name, state.get(name)); });
-    return is_confidential_ ? RevealedState(visible, opener_for(std::string(key))).get(key) : visible.get(key);
-  }
-
-  /// Returns true if the sender may open a value of the certificate at the state key `key`. The filter sees the
-  /// certificate as it is on the ledger, because a dry run can change its traders, or copy a value into a new one.
-  [[nodiscard]] bool may_open(const std::string& key, const v1::ConfidentialValue& value) const {
-    if (!context_.open) return false;
-    if (!context_.may_open) return true;
-    v1::CertificateRecord certificate;
-    const auto stored =
-        key.starts_with(ledger::key_of<v1::CertificateRecord>()) ? context_.state.get(key) : std::nullopt;
-    return stored && certificate.ParseFromString(*stored) && context_.may_open(certificate) &&
-           std::ranges::any_of(values_of(certificate), [&](const auto* own) { return is_same_value(*own, value); });
-  }
-
-  [[nodiscard]] ValueOpener opener_for(std::string key) const {
-    return [this, certificate_key = std::move(key)](const v1::ConfidentialValue& value) -> std::optional<OpenedValue> {
-      if (const auto seed = seeds_.find(value.commitment()); seed != seeds_.end())
-        return open_value(value, context_.status.chain_id, seed->second);
-      return may_open(certificate_key, value) ? context_.open(value) : std::nullopt;
-    };
+            .is_of_register = one.printed() != nullptr};
   }
 
   /// Only a member's root key or node key can change the validators, and a party's code names no key.
   [[nodiscard]] std::optional<EventWarning> warning_about_quorum(const v1::Event& event) const {
     if ((signer_.kind() != v1::KEY_KIND_ROOT && signer_.kind() != v1::KEY_KIND_NODE) ||
-        !ledger::is_member_at(ledger::Transaction(pending_), party_, now_))
+        !ledger::is_member_at(ledger::Transaction(ledger_.stored), party_, now_))
       return std::nullopt;
     const auto key = PublicKey::from_bytes(signer_.public_key());
     const auto change =
-        key ? validator_change_by(pending_, {party_, *key, context_.status.block, context_.status.chain_id}, event)
+        key ? validator_change_by(ledger_.stored, {party_, *key, context_.status.block, context_.status.chain_id},
+                                  event)
             : std::nullopt;
     return change ? quorum_warning(*change, context_.status.offline) : std::nullopt;
   }
@@ -397,9 +318,10 @@ class RequestCompleter {
   Result<v1::Event> encrypt_into(const v1::Event& completed, const json::object& typed, json::object& entry) {
     TRY_ASSIGN(const EventContent content, open_event(completed));
     const EventKind& kind = *content.kind;
-    auto encrypted = encrypt({visible_, now_, context_.status.chain_id, party_,
-                              opener_for(required_record_key(content)), context_.proven_state, &changes_},
-                             completed, typed);
+    auto encrypted =
+        encrypt({ledger_.visible, now_, context_.status.chain_id, party_,
+                 records_.opener_for(required_record_key(content)), context_.proven_state, &records_.changes()},
+                completed, typed);
     if (encrypted && kind.price_fields.empty()) return completed;
     json::object plaintext = entry.at("event").get_object();
     plaintext.erase("encrypted_value");
@@ -412,14 +334,14 @@ class RequestCompleter {
     if (!encrypted->dropped_field.empty()) entry["dropped"] = typed_path(kind, encrypted->dropped_field);
     if (!encrypted->seed.empty()) entry["seed"] = to_hex(encrypted->seed);
     if (!encrypted->first_seed.empty()) entry["first_seed"] = to_hex(encrypted->first_seed);
-    seeds_.merge(encrypted->seeds());
+    records_.add_seeds(encrypted->seeds());
     return std::move(encrypted->event);
   }
 
   /// Applies the event in an envelope of its own, as if `key` had signed it. Fails with the refusal. With
   /// `discards_changes`, later events do not see its effects.
   Result<void> apply(const v1::Event& event, const PublicKey& key, bool discards_changes) {
-    auto applied = dry_run_unsigned(pending_,
+    auto applied = dry_run_unsigned(ledger_.stored,
                                     {.party = signer_.party(),
                                      .key = key,
                                      .block = context_.status.block,
@@ -430,19 +352,19 @@ class RequestCompleter {
     if (!applied) return fail(applied.error().reason, json_field_path(applied.error().field), applied.error().message);
     if (discards_changes) return {};
     preparer_.allocator().note_changes(*applied);
-    for (auto& [name, value] : *applied) changes_.insert_or_assign(name, std::move(value));
+    records_.apply(*applied);
     return {};
   }
 
   /// Looks for the event on the ledger as it was before this request.
   [[nodiscard]] EarlierEvent find_earlier(const TypedEvent& one, const v1::Event& completed) const {
-    const facts::StateView state([this](std::string_view key) { return shown(context_.state, key); });
+    const facts::StateView state([this](std::string_view key) { return records_.shown(context_.state, key); });
     if (completed.other().Is<v1::StockWriteOff>()) return find_on_ledger(state, completed, party_);
     const auto content = open_event(*one.event);
     const auto resolved = open_event(completed);
     if (!is_confidential_ || !content || !resolved) return find_on_ledger(state, *one.event, party_, one.typed);
     const auto revealed = copy_of(*content);
-    reveal_prices(*content->kind, *revealed, opener_for(required_record_key(*resolved)));
+    reveal_prices(*content->kind, *revealed, records_.opener_for(required_record_key(*resolved)));
     return find_on_ledger(state, make_event(*revealed), party_, one.typed);
   }
 
@@ -452,59 +374,13 @@ class RequestCompleter {
   const bool is_confidential_;
   Preparer preparer_;
   RowPlanner rows_;
-  StateChanges changes_;
-  /// The seeds in the response so far, by commitment. A later event of the request may need their values.
-  std::map<std::string, std::string> seeds_;
-  const facts::StateView pending_{[this](std::string_view key) { return pending_record(key); },
-                                  context_.state.lister()};
-  const facts::StateView visible_{[this](std::string_view key) { return redacted(key, pending_record(key)); }};
-  const facts::StateView revealed_{[this](std::string_view key) { return shown(pending_, key); }};
-  const LedgerView ledger_{pending_, visible_, revealed_, now_, audience()};
+  SendersLedger records_{context_};
+  const LedgerView ledger_ = records_.view();
   v1::KeyRecord signer_;
   std::string party_;
 };
 
 }  // namespace
-
-Result<CompletionRequest> parse_completion_request(const std::string& body) {
-  TRY_ASSIGN(auto object, parse_object(body, "body"));
-  CompletionRequest parsed{.key = text_at(object, "key"), .dry_run_key = {}, .day = {}, .events = {}};
-  const auto key = from_hex(parsed.key);
-  TRY_ASSIGN(const bool is_dry_run, flag_in(object, "try"));
-  if (is_dry_run) {
-    parsed.dry_run_key = key ? PublicKey::from_bytes(*key) : std::nullopt;
-    if (!parsed.dry_run_key)
-      return fail(Reason::BAD_REQUEST, "key", "a dry run requires the signer's public key (64 hex digits)");
-  }
-  TRY_ASSIGN(parsed.keeps_consignee_name, flag_in(object, "consignee_named"));
-  TRY_ASSIGN(parsed.is_batch, flag_in(object, "batch"));
-  if (key && key->size() == PublicKey::kSize)
-    parsed.key = to_hex(*key);
-  else if (!is_party_code(parsed.key))
-    return fail(Reason::BAD_REQUEST, "key",
-                "expected the signer's public key (64 hex digits) or party code (such as BW)");
-  if (const auto day = parse_date(text_at(object, "day")))
-    parsed.day = *day;
-  else if (object.contains("day"))
-    return fail(Reason::BAD_REQUEST, "day", "expected the signer's local date, such as 2007-01-31");
-  auto* events = object.if_contains("events");
-  if (events == nullptr || !events->is_array() || events->get_array().size() > kCompletedEventsMax)
-    return fail(Reason::BAD_REQUEST, "events",
-                "expected a list of at most " + std::to_string(kCompletedEventsMax) +
-                    R"( events such as {"action":"cert.ship"})");
-  for (json::value& one : events->get_array()) {
-    const std::string place = "events[" + std::to_string(parsed.events.size()) + "]";
-    if (!one.is_object())
-      return fail(Reason::BAD_REQUEST, place, R"(expected an object such as {"action":"cert.ship"})");
-    auto event = event_from_json(one.get_object());
-    if (!event && !parsed.dry_run_key)
-      return fail(event.error().reason, place + "." + event.error().field, event.error().message);
-    parsed.events.push_back({std::move(one.get_object()), std::move(event)});
-  }
-  if (const json::value* rows = object.if_contains("rows")) TRY(add_rows(*rows, parsed));
-  if (const json::value* numbers = object.if_contains("cancelled")) TRY(add_cancelled(*numbers, parsed));
-  return parsed;
-}
 
 Result<json::object> complete_events(const CompletionContext& context, const CompletionRequest& request) {
   RequestCompleter completer(context, request);

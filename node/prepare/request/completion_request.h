@@ -4,54 +4,24 @@
 #pragma once
 
 #include <boost/json.hpp>
-#include <cstddef>
-#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "kimberlite/v1/event.pb.h"
 #include "node/facts/concerns/assessor.h"
 #include "node/ledger/rules.h"
 #include "node/prepare/ledger_view.h"
 #include "node/prepare/next_block.h"
-#include "node/prepare/request/row_request.h"
+#include "node/prepare/request/request_json.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
 #include "proto/confidential/prices.h"
-#include "proto/crypto/ed25519.h"
 #include "proto/messages/envelope.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::prepare {
-
-/// Maximum number of events in one request.
-inline constexpr std::size_t kCompletedEventsMax = 1'000;
-
-struct TypedEvent {
-  boost::json::object typed;
-  Result<v1::Event> event;  ///< Holds an error only in a dry run, where a malformed event does not fail the others.
-  std::optional<RowDetails> row = {};  ///< Set if the event is a row of a register.
-};
-
-struct CompletionRequest {
-  std::string key;                       ///< A public key in hex, or a party's code.
-  std::optional<PublicKey> dry_run_key;  ///< The signing key. Set only for a dry run.
-  std::optional<std::int32_t> day;       ///< The signer's local date, in days since 1970-01-01.
-  std::vector<TypedEvent> events;
-  bool keeps_consignee_name = false;        ///< As in SigningParty, for every event.
-  std::vector<std::string> cancelled = {};  ///< The numbers that a register marks as cancelled.
-  bool is_batch = false;                    ///< True if nobody reviews each event by itself.
-};
-
-/// Parses {"key": KEY, "day": "2007-01-31", "events": [{"action": ...}, ...], "try": true}, where KEY is the signer's
-/// public key in hex or a party code such as BW, and "day", "try", "batch" and "consignee_named" are optional. A dry
-/// run of a register also has "rows", with one object for each event (see parse_row_details()). The optional
-/// "cancelled" lists up to kCompletedEventsMax numbers. Fails with BAD_REQUEST, or without "try" with the error of a
-/// malformed event.
-Result<CompletionRequest> parse_completion_request(const std::string& body);
 
 /// The parts of a node's status that completion needs.
 struct LedgerStatus {
@@ -102,6 +72,7 @@ struct CompletionContext {
 /// A dry run applies the events in order. An event that the ledger would refuse then also has "refusal", from
 /// error_to_json(). An event that is already on the ledger has "on_ledger": true instead.
 /// An event that proposes, signs or rejects a correction has "correction", from review_to_json().
+/// A refused event has "move" (stock/write_off_move.h) if moving write-offs would free its carats.
 /// One whose sources were allocated has "allocation" (stock/allocation.h), and any "refusal" even without a dry run.
 ///
 /// A row of a register gets the verdict of `kimberlite import`, and "plan" from plan_to_json(). If its printed
