@@ -56,8 +56,11 @@ Result<prepare::Encrypted> PriceEncryption::encrypt(const EncryptionRequest& req
   TRY_ASSIGN(const EventContent content, open_event(event));
   const bool carries_value = content.kind->encrypted_value_field != nullptr;
   if (carries_value && request.will_send) {
-    retry_file_ = std::filesystem::path(context_.options.home) / "unanswered" /
-                  (sha256(request.party + serialize_canonical(event)).hex() + ".event");
+    retry_file_ =
+        std::filesystem::path(context_.options.home) / "unanswered" /
+        (sha256(request.party + serialize_canonical(request.undated.ByteSizeLong() > 0 ? request.undated : event))
+             .hex() +
+         ".event");
     v1::Event earlier;
     if (auto bytes = read_file(retry_file_, kEnvelopeBytesMax);
         bytes && earlier.ParseFromString(*bytes) && event_name(earlier) == event_name(event)) {

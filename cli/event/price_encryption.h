@@ -30,6 +30,7 @@ struct EncryptionRequest {
   bool will_send = false;                     ///< If set, the result of an attempt without a response is used again.
   boost::json::object typed = {};             ///< The user's own fields.
   RemoteState::Fetch stated = {};             ///< Reads a record without a proof. It is not used offline.
+  v1::Event undated = {};  ///< Completed::undated(), which identifies an attempt also on a later day.
 };
 
 class PriceEncryption {

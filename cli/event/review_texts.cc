@@ -19,7 +19,6 @@
 #include "proto/confidential/value.h"
 #include "proto/crypto/digest.h"
 #include "proto/messages/event.h"
-#include "proto/messages/forms.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
@@ -97,21 +96,11 @@ Result<v1::ReviewPublish> read_findings_file(const std::string& file, const std:
   return *std::move(findings);
 }
 
-/// Checks the lengths and forms of an event's text now. The ledger first sees the text when it is published.
-Result<void> check_unpublished_text(const google::protobuf::Message& message) {
-  TRY(check_forms(message));
-  return check_fully_visible(message);
-}
-
 Result<std::optional<v1::ReviewRecord>> proven_review(const std::string& id, const ReviewTextOptions& options) {
   if (!options.fetch_proven) return std::nullopt;
   TRY_ASSIGN(const auto stored, options.fetch_proven("review/" + id));
   v1::ReviewRecord review;
   return stored && review.ParseFromString(*stored) ? std::optional(review) : std::nullopt;
-}
-
-bool is_published(const std::optional<v1::ReviewRecord>& review) {
-  return review && review->state() == v1::REVIEW_STATE_PUBLISHED;
 }
 
 /// Returns the findings of --findings, after it has compared them with the ledger's digest. Returns nullopt if the

@@ -5,9 +5,19 @@
 #include "proto/base/encoding.h"
 #include "proto/base/json_object.h"
 #include "proto/crypto/digest.h"
+#include "proto/messages/forms.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
+
+Result<void> check_unpublished_text(const google::protobuf::Message& message) {
+  TRY(check_forms(message));
+  return check_fully_visible(message);
+}
+
+bool is_published(const std::optional<v1::ReviewRecord>& review) {
+  return review && review->state() == v1::REVIEW_STATE_PUBLISHED;
+}
 
 boost::json::object review_file_content(const std::string& review, std::string_view kind, const std::string& text) {
   return {{"review", review}, {kind, text}};

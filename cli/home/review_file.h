@@ -14,6 +14,7 @@
 #include <string_view>
 
 #include "kimberlite/v1/reviews.pb.h"
+#include "proto/base/error.h"
 
 namespace kimberlite::cli {
 
@@ -23,6 +24,11 @@ inline constexpr std::size_t kReviewFileBytesMax = 1024UL * 1024;
 inline constexpr std::string_view kFindingsKind = "findings";
 inline constexpr std::string_view kDissentKind = "dissent";
 inline constexpr std::string_view kCommentKind = "comment";
+
+/// Checks the lengths and forms of an event's text now. The ledger first sees the text when it is published.
+Result<void> check_unpublished_text(const google::protobuf::Message& message);
+/// Returns false also if there is no review.
+bool is_published(const std::optional<v1::ReviewRecord>& review);
 
 /// Returns the content of a file, without the salt, for a dissent or a comment.
 boost::json::object review_file_content(const std::string& review, std::string_view kind, const std::string& text);

@@ -142,13 +142,12 @@ Result<std::optional<std::string>> ConfidentialImport::proven_record(const std::
 
 Result<Result<Encrypted>> ConfidentialImport::prepare(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
                                                       const boost::json::object& typed) {
-  const bool is_review = concerns_review_text(event);
-  // A node would report a malformed field before anything else, and cannot check the text that is removed here.
-  if (auto fault = is_review || has_plaintext_price(event) ? shape_fault(event, signer.party) : std::nullopt)
+  // A node would report a malformed field before anything else.
+  if (auto fault = has_plaintext_price(event) ? shape_fault(event, signer.party) : std::nullopt)
     return Result<Result<Encrypted>>(std::in_place, std::unexpected(*std::move(fault)));
   const RemoteState proven([&](const std::string& key) { return proven_record(signer.party, key); });
   const auto hide = [&](const StateReader& stated) -> Result<Encrypted> {
-    if (is_review) {
+    if (concerns_review_text(event)) {
       TRY_ASSIGN(auto hidden, reviews_.prepare(proven.reader(), ledger_time, signer, event));
       return Encrypted{std::move(hidden)};
     }

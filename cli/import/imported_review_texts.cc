@@ -23,11 +23,6 @@ std::string review_file_name(std::string_view kind, std::string_view digest) {
   return to_hex(digest).append(".").append(kind).append(".json");
 }
 
-bool is_review_published(const StateReader& state, const std::string& id) {
-  const auto review = ledger::Transaction(state).find<v1::ReviewRecord>(id);
-  return review && review->state() == v1::REVIEW_STATE_PUBLISHED;
-}
-
 }  // namespace
 
 bool concerns_review_text(const v1::Event& event) {
@@ -39,16 +34,20 @@ bool concerns_review_text(const v1::Event& event) {
 
 Result<v1::Event> ReviewTexts::prepare(const StateReader& state, TimeMs ledger_time, const Signer& signer,
                                        const v1::Event& event) {
+  TRY_ASSIGN(const EventContent content, open_event(event));
+  TRY(check_unpublished_text(*content.message));
+  const ledger::Transaction records(state);
   if (v1::ReviewReport report; event.other().UnpackTo(&report)) return hide_findings(std::move(report));
   if (v1::ReviewPublish publish; event.other().UnpackTo(&publish))
     return reveal_findings(state, ledger_time, signer, std::move(publish));
-  if (v1::ReviewSign sign; event.other().UnpackTo(&sign) && !is_review_published(state, sign.id())) {
+  if (v1::ReviewSign sign; event.other().UnpackTo(&sign) && !is_published(records.find<v1::ReviewRecord>(sign.id()))) {
     TRY_ASSIGN(const auto digest, save_text(kDissentKind, sign.id(), sign.dissent(), sign.dissent_digest()));
     sign.set_dissent_digest(digest);
     sign.clear_dissent();
     return make_event(sign);
   }
-  if (v1::ReviewComment comment; event.other().UnpackTo(&comment) && !is_review_published(state, comment.id())) {
+  if (v1::ReviewComment comment;
+      event.other().UnpackTo(&comment) && !is_published(records.find<v1::ReviewRecord>(comment.id()))) {
     TRY_ASSIGN(const auto digest, save_text(kCommentKind, comment.id(), comment.text(), comment.digest()));
     comment.set_digest(digest);
     comment.clear_text();

@@ -44,8 +44,6 @@ class ReviewTexts {
   /// Returns the events that add the saved dissents and comments which a published review still lacks.
   [[nodiscard]] std::vector<PartyEvent> disclosures(const v1::ReviewRecord& review) const;
 
-  [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
-
  private:
   Result<v1::Event> hide_findings(v1::ReviewReport report);
   Result<v1::Event> reveal_findings(const StateReader& state, TimeMs ledger_time, const Signer& signer,

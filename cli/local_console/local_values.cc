@@ -7,10 +7,10 @@
 
 #include <iterator>
 #include "cli/home/access_key.h"
-#include "cli/local_console/node_relay.h"
 #include "cli/local_console/own_node.h"
 #include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/any_node.h"
+#include "cli/nodes/http_get.h"
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/nodes/trader_messages.h"
@@ -27,6 +27,7 @@
 #include "node/prepare/request/completion_request.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
+#include "proto/base/json_object.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
@@ -64,9 +65,26 @@ ClientConfig with_default_node(ClientConfig config, const NodeAddress& node) {
   return config;
 }
 
+/// Replaces the entry's assessment with the node's. If the node sends none, the page shows that concerns were not
+/// checked.
+void adopt_verdict(boost::json::object verdict, boost::json::object& entry) {
+  boost::json::array stops = verdict["stops"].is_array() ? verdict["stops"].get_array() : boost::json::array();
+  // The stops from warnings stay, because the node has not seen the prices, and release 0.5.0 ignores "batch".
+  for (const boost::json::value& stop : entry.at("stops").get_array()) {
+    const auto causes_stop = [&](const boost::json::value& concern) { return concern.at("code") == stop; };
+    if (std::ranges::count(stops, stop) == 0 && std::ranges::none_of(entry.at("concerns").get_array(), causes_stop))
+      stops.push_back(stop);
+  }
+  entry["stops"] = std::move(stops);
+  for (const char* key : {"concerns", "unchecked"}) entry.erase(key);
+  for (const char* key : {"refusal", "on_ledger", "concerns", "unchecked"})
+    if (verdict.contains(key)) entry[key] = verdict.at(key);
+  if (entry.contains("refusal") || entry.contains("on_ledger")) entry.erase("bytes");
+}
+
 /// Has a node assess the completed events, and dry-run them if the request asks for that. Copies its results into
 /// `response`. The events have no prices any more.
-Result<void> add_verdicts(const NodeAddress& node, const std::string& node_participant, std::int64_t timeout_ms,
+Result<void> add_verdicts(const NodeAddress& node, TimeMs ledger_time, std::int64_t timeout_ms,
                           const prepare::CompletionRequest& request, boost::json::object& response) {
   std::vector<boost::json::object*> entries;
   boost::json::array events;
@@ -78,18 +96,18 @@ Result<void> add_verdicts(const NodeAddress& node, const std::string& node_parti
   if (entries.empty()) return {};
   boost::json::object body{{"key", request.key}, {"batch", request.is_batch}, {"events", std::move(events)}};
   if (request.dry_run_key) body["try"] = true;
-  TRY_ASSIGN(const auto authorization, node.access_key->authorization(node_participant));
-  TRY_ASSIGN(const auto tried, post_json(node, timeout_ms, "/v1/complete", authorization, body));
+  // A node of release 0.5.0 requires the day.
+  body["day"] = format_date(request.day.value_or(day_of(ledger_time)));
+  const auto text =
+      HttpGet(node.http, timeout_ms, node.access_key, node.tls).post("/v1/complete", boost::json::serialize(body));
+  if (!text) return fail(Reason::UNAVAILABLE, "node", text.error().message);
+  const auto tried = parse_object(*text, "response").value_or(boost::json::object());
   const auto* verdicts = tried.if_contains("events");
   if (verdicts == nullptr || !verdicts->is_array() || verdicts->get_array().size() != entries.size())
     return fail(Reason::UNAVAILABLE, "node", "the node did not return a verdict for each event");
   for (std::size_t at = 0; at < entries.size(); ++at) {
     const auto* verdict = verdicts->get_array()[at].if_object();
-    // Only the node's assessment counts. If it sends none, the page shows that concerns were not checked.
-    for (const char* key : {"concerns", "unchecked", "stops"}) entries[at]->erase(key);
-    for (const char* key : {"refusal", "on_ledger", "concerns", "unchecked", "stops"})
-      if (verdict != nullptr && verdict->contains(key)) (*entries[at])[key] = verdict->at(key);
-    if (entries[at]->contains("refusal") || entries[at]->contains("on_ledger")) entries[at]->erase("bytes");
+    adopt_verdict(verdict != nullptr ? *verdict : boost::json::object(), *entries[at]);
   }
   return {};
 }
@@ -165,7 +183,7 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
     };
     TRY_ASSIGN(auto response, visible_state(records).read(answer));
     if (response && user.is_restricted())
-      TRY(add_verdicts(node.address(), status.participant(), timeout_ms, request, *response));
+      TRY(add_verdicts(node.address(), TimeMs{status.ledger_time_ms()}, timeout_ms, request, *response));
     return response;
   });
 }

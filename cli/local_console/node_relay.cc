@@ -15,10 +15,8 @@
 #include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
 #include "cli/nodes/http_put.h"
-#include "proto/base/json_object.h"
 #include "proto/base/release.h"
 #include "proto/messages/document.h"
-#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -58,14 +56,12 @@ HttpRequest make_upstream_request(const ConsoleRequest& request) {
   return upstream;
 }
 
-std::unexpected<Error> unreadable(const std::string& why) {
-  return fail(Reason::UNAVAILABLE, "node", "the node sent no readable response (" + why + ")",
-              "Contact the node's operator, or choose another node with --node.");
-}
-
 /// Returns the error for a response that is absent or incomplete. REQUIRES: `response` has a failure.
 std::unexpected<Error> failure_of(const HttpResponse& response) {
-  return response.was_sent ? unreadable(response.failure->message.text()) : std::unexpected(*response.failure);
+  if (!response.was_sent) return std::unexpected(*response.failure);
+  return fail(Reason::UNAVAILABLE, "node",
+              "the node sent no readable response (" + response.failure->message.text() + ")",
+              "Contact the node's operator, or choose another node with --node.");
 }
 
 /// Returns the headers for the browser, or the error of response_filter.h.
@@ -197,18 +193,6 @@ Result<void> relay_upload(NodeSelector& selector, const ConsoleRequest& head, Br
   TRY_ASSIGN(auto safe, head_for_browser(status));
   browser.write(ConsoleResponse(std::move(safe.base()), std::move(put.body)));
   return {};
-}
-
-Result<boost::json::object> post_json(const NodeAddress& node, std::int64_t timeout_ms, const std::string& target,
-                                      const std::string& authorization, const boost::json::object& body) {
-  ConsoleRequest request(http::verb::post, target, 11, boost::json::serialize(body));
-  request.set(http::field::authorization, authorization);
-  request.set(http::field::content_type, "application/json");
-  const HttpResponse response = HttpClient(node.http, node.tls, timeout_ms).send(make_upstream_request(request));
-  if (response.failure) return failure_of(response);
-  auto object = parse_object(response.body, "response");
-  if (object && response.status == static_cast<unsigned>(http::status::ok)) return object;
-  return unreadable(object ? text_at(*object, "message") : object.error().message.text());
 }
 
 }  // namespace kimberlite::cli

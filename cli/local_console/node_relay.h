@@ -1,10 +1,7 @@
 // Relays a browser's request from the local console to a node, and streams the response back. Thread-safe.
 #pragma once
 
-#include <boost/json.hpp>
 #include <cstddef>
-#include <cstdint>
-#include <string>
 
 #include "cli/local_console/browser_connection.h"
 #include "cli/local_console/node_selector.h"
@@ -29,10 +26,5 @@ bool is_document_request(const ConsoleRequest& request);
 /// Fails before it contacts a node with BAD_REQUEST, FIELD_OUT_OF_RANGE, DOCUMENT_TOO_LARGE or KEY_FILE_REFUSED, and
 /// otherwise like relay(). The browser has then received nothing.
 Result<void> relay_upload(NodeSelector& selector, const ConsoleRequest& head, BrowserConnection& browser);
-
-/// Posts a request of the local console's own to a node, and returns the response. Fails with UNAVAILABLE unless that
-/// is a JSON object with the status 200.
-Result<boost::json::object> post_json(const NodeAddress& node, std::int64_t timeout_ms, const std::string& target,
-                                      const std::string& authorization, const boost::json::object& body);
 
 }  // namespace kimberlite::cli

@@ -11,7 +11,8 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/prepare/corrections/review.h"
-#include "node/prepare/request/completion_request.h"
+#include "node/prepare/encryption.h"
+#include "node/prepare/request/request_json.h"
 #include "proto/base/encoding.h"
 #include "proto/base/json_object.h"
 #include "proto/confidential/prices.h"
@@ -52,7 +53,7 @@ bool needs_local_completion(std::string_view body) {
   return !request || std::ranges::any_of(request->events, [](const prepare::TypedEvent& one) {
     const EventKind* kind = one.event ? event_kind_named(event_name(*one.event)) : nullptr;
     return kind == nullptr || !kind->price_fields.empty() || kind->name.starts_with("review.") ||
-           prepare::involves_correction(*one.event);
+           prepare::involves_correction(*one.event) || !prepare::check_proposed_event(*one.event);
   });
 }
 
@@ -81,6 +82,7 @@ Result<void> check_no_plaintext_price(std::string_view payload) {
   for (const v1::Event& event : envelope.events()) {
     const auto content = open_event(event);
     if (!content) return uncheckable_envelope();
+    TRY(prepare::check_proposed_event(event));
     if (const std::string field = find_plaintext_price(*content->kind, *content->message); !field.empty())
       return fail(
           Reason::VALUE_NOT_ENCRYPTED, json_field_path(field),

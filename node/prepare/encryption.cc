@@ -263,16 +263,6 @@ std::unexpected<Error> refuse_denial() {
               "Choose another node with --node.");
 }
 
-/// Fails if the event opens a motion whose own event has a price, which every node would read.
-Result<void> check_proposed_event(const v1::Event& event) {
-  v1::MotionOpen motion;
-  v1::Event proposed;
-  if (!event.other().UnpackTo(&motion) || !proposed.ParseFromString(motion.event()) || !has_plaintext_price(proposed))
-    return {};
-  return fail(Reason::VALUE_NOT_ENCRYPTED, "event",
-              "this network keeps prices confidential, but the proposed event has one", "Remove the price.");
-}
-
 /// Returns true for the amendments that keep the declared value only if the rules version has corrections.
 bool is_older_amendment(const v1::Event& event) {
   return event.has_certificate_correct() || event.other().Is<v1::CertificateAmendRecord>();
@@ -340,6 +330,15 @@ Result<void> check_states_confidentiality(const StateReader& stated) {
   // With an older rules version, a participant that has merged into another one would receive the price.
   if (has_confidential_values(stated) && facts::is_in_force(stated, RulesFeature::kMergers)) return {};
   return refuse_denial();
+}
+
+Result<void> check_proposed_event(const v1::Event& event) {
+  v1::MotionOpen motion;
+  v1::Event proposed;
+  if (!event.other().UnpackTo(&motion) || !proposed.ParseFromString(motion.event()) || !has_plaintext_price(proposed))
+    return {};
+  return fail(Reason::VALUE_NOT_ENCRYPTED, "event",
+              "this network keeps prices confidential, but the proposed event has one", "Remove the price.");
 }
 
 Result<Encrypted> encrypt(const EncryptionContext& context, const v1::Event& completed,

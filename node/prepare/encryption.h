@@ -26,6 +26,8 @@ bool has_plaintext_price(const v1::Event& event);
 /// Returns true if the network has confidential values.
 bool has_confidential_values(const StateReader& state);
 
+/// Fails with VALUE_NOT_ENCRYPTED if the event opens a motion whose own event has a price, which every node would read.
+Result<void> check_proposed_event(const v1::Event& event);
 /// Fails with PROOF_INVALID unless a node's records agree that the network has confidential values.
 Result<void> check_states_confidentiality(const StateReader& stated);
 
@@ -59,8 +61,8 @@ struct EncryptionContext {
 /// Returns the event to sign. It checks what completion took from unproven records, and then calls encrypt_prices()
 /// with proofs of the records that decide who can read the price. `typed` has the user's own fields.
 ///
-/// Fails like check_states_confidentiality() and encrypt_prices(), with UNAVAILABLE if a proof contradicts a default,
-/// and with VALUE_NOT_ENCRYPTED for a price in a motion's event. Fields are named as in the event's message.
+/// Fails like the two checks above and encrypt_prices(), and with UNAVAILABLE if a proof contradicts a default. Fields
+/// are named as in the event's message.
 /// REQUIRES: the genesis document makes values confidential.
 Result<Encrypted> encrypt(const EncryptionContext& context, const v1::Event& completed,
                           const boost::json::object& typed);

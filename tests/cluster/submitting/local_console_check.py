@@ -114,6 +114,9 @@ with contextlib.ExitStack() as consoles:
     first, second = trader.complete(*(acknowledgement | {"number": n} for n in ("BW-0000001", "BW-0000002")))
     expect((first["dropped"], first.get("refusal"), "usd" in first["event"]), ("usd", None, False))
     assert "refusal" in second, second
+    batch = {"key": trader.key, "batch": True, "events": [{"action": "receipt.acknowledge", "number": "BW-0000001"}]}
+    (undated,) = trader.call("/v1/complete", batch)[1]["events"]
+    expect((undated["event"]["seals_unreported"], undated["stops"]), (True, []))
     expect(officer.call("/v1/office/companies", COMPANY), (200, {}))
     expect(officer.call("/v1/office/companies")[1]["companies"][0]["name"], COMPANY["name"])
     register = b'{"file":"a.csv","party":"BW"}\nnumber,carats,Exporter\nBW-0000007,8.00,Sample Gems NV\n'
@@ -130,6 +133,8 @@ with contextlib.ExitStack() as consoles:
     expect((accepted["plaintext"]["usd"], accepted.get("refusal"), "usd" in accepted["event"]), (PRICE, None, False))
     expect(repeated["refusal"]["reason"], "DUPLICATE_NUMBER")
     expect(mistyped["refusal"]["field"], "unknown")
+    (motion,) = officer.complete({"action": "motion.open", "id": "MO-1", "event": issue(PRICE)})
+    expect((motion["refusal"]["reason"], motion["refusal"]["field"]), ("VALUE_NOT_ENCRYPTED", "event"))
     (proposal,) = with_keys.complete(
         {"action": "correct.certificate", "number": "BW-0000002", "usd": PRICE, "cause": "A"}
     )

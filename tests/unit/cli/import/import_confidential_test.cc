@@ -365,6 +365,26 @@ TEST_F(ConfidentialImports, SendsNoPriceToANodeThatDeniesConfidentiality) {
   EXPECT_EQ(ledger_.received.size(), 0U);
 }
 
+TEST_F(ConfidentialImports, SendsNoPriceToANodeThatStatesRulesWithoutMergers) {
+  auto network = stored<v1::NetworkRecord>("");
+  network.mutable_rules()->set_number(1);
+  ledger_.lies["network"] = network.SerializeAsString();
+  EXPECT_EQ(run_import(issue(amounts("5.00"))), "PROOF_INVALID");
+  EXPECT_EQ(ledger_.received.size(), 0U);
+}
+
+TEST_F(ConfidentialImports, SendsNoMotionWhoseEventHasAPrice) {
+  const std::string fields = R"("id":"MO-1","closes":"2030-01-01T00:00:00Z","event":)"
+                             R"({"action":"receipt.acknowledge","number":"BW-0000001","usd":"5.00"})";
+  EXPECT_EQ(run_import(row("BW", "motion.open", fields)), "0 accepted, 0 known; 1 VALUE_NOT_ENCRYPTED event");
+  EXPECT_EQ(ledger_.received.size(), 0U);
+}
+
+TEST_F(ConfidentialImports, SendsNoDigestOfATextThatCouldNeverBePublished) {
+  EXPECT_THAT(run_import(row("IN", "review.comment", R"("id":"RV-1","text":"a\u3164b")")), HasSubstr(" text"));
+  EXPECT_EQ(ledger_.received.size(), 0U);
+}
+
 TEST_F(ConfidentialImports, EncryptsToTheProvenViewingKey) {
   auto key = stored<v1::ViewingKeyRecord>("IN");
   key.set_public_key(test::viewing_key_of("AE").public_key());
