@@ -14,7 +14,6 @@
 #include "node/facts/state_view.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/transaction.h"
-#include "node/prepare/corrections/blocking_reexports.h"
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/rows/paper_history.h"
 #include "node/prepare/seals.h"
@@ -104,14 +103,18 @@ Review Preparer::review_signed(const LedgerView& ledger, const std::string& part
   return result;
 }
 
-std::optional<WriteOffMove> Preparer::explain(const LedgerView&, const RefusedEvent& refused, Error& refusal) {
-  name_blocking_reexports(lookups_.stock, refused.event, reason_name(refusal.reason), refusal.field, refusal.message);
-  return std::nullopt;
+std::optional<WriteOffMove> Preparer::explain(const LedgerView& ledger, const RefusedEvent& refused, Error& refusal) {
+  if (ledger.is_offline) return std::nullopt;
+  try {
+    return explain_stock_refusal(ledger, allocator_.candidates(), refused, refusal, searches_left_);
+  } catch (const facts::RecordUnavailable&) {
+    return std::nullopt;
+  }
 }
 
 Review Preparer::review_after(const WriteOffMove& move, const LedgerView& ledger, const Intention& intention) {
   allocator_.note_changes(move.changes);
-  // The changed records have no revealed prices, and an event that names its carats is completed as before.
+  // Only the allocation depends on the balances, and the changed records lack their revealed prices.
   const facts::StateView visible = facts::state_with(ledger.visible, move.changes);
   Review result = review({ledger.stored, visible, ledger.revealed, ledger.now, ledger.audience}, intention);
   result.advice.warnings.insert(result.advice.warnings.begin(), move.warnings.begin(), move.warnings.end());

@@ -82,7 +82,11 @@ class Preparer {
   std::optional<Usual> usual_for(const std::string& exporter, const std::string& signer);
   [[nodiscard]] bool is_held_by_batch(const StateReader& state, const v1::Event& event) const;
 
+  /// Finding what took the carats costs many queries, so a batch does it only for its first refusals.
+  static constexpr int kExplainedRefusalsMax = 20;
+
   const Lookups lookups_;
+  int searches_left_ = kExplainedRefusalsMax;
   RepeatFinder repeats_;
   TraderDirectory traders_{lookups_.records};
   DeclaredLots lots_{lookups_.records};

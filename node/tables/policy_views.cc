@@ -298,6 +298,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"late_bookings", kInternalTable,
      "key participant flow booked reversed is_supplement goods correction is_corrected delivery delivery_centicarats"},
     {"late_goods", kInternalView},
+    {"moved_write_offs", kInternalView},
     {"odd_arrival", kInternalView},
     {"odd_arrivals", kInternalTable,
      "exporter importer quarter certificates short declared_centicarats missing_centicarats priced_centicarats "

@@ -37,6 +37,8 @@ constexpr std::size_t kWriteOffPageRows = 1'000;
 /// An equal weight is looked for among this many of the latest write-offs, and followed into this many months.
 constexpr std::size_t kWeighedWriteOffsMax = 10'000;
 constexpr std::size_t kDistantMonthsMax = 12;
+/// A row's write-off is followed through this many moves to other lots.
+constexpr std::size_t kMovesMax = 100;
 
 std::unexpected<Error> write_offs_unreadable() {
   return fail(Reason::UNAVAILABLE, "", "the earlier write-offs could not be read, so the row could repeat one",
@@ -255,7 +257,12 @@ LineMatch WriteOffLines::match(const StateReader& state, const SigningParty& sig
     return {.rejection = RowPlan{RowPlan::Step::kReject,
                                  {Reason::EXISTS_ALREADY, "id", "another row has the same id",
                                   "Give each write-off an id of its own, or none."}}};
-  const auto record = ledger::Transaction(state).find<v1::WriteOffRecord>(row.id());
+  auto record = ledger::Transaction(state).find<v1::WriteOffRecord>(row.id());
+  for (std::size_t moves = 0; moves < kMovesMax && record && record->cancelled(); ++moves) {
+    auto moved = ledger::Transaction(state).find<v1::WriteOffRecord>(id_after_move(*record));
+    if (!moved) break;
+    record = std::move(moved);
+  }
   if (!record && is_row_id(row.id())) return match_content(state, signer, row);
   if (!record) return {.warning = check_single(signer, event)};
   const bool is_same = compare_write_off_row(row, *record).differences.empty();
@@ -390,9 +397,11 @@ Result<const WriteOffLines::Month*> WriteOffLines::month(const std::string& part
   const std::string prefix = month_of_row_id(make_row_id(party, first_day, {}, {}));
   const auto [place, is_new] = months_.try_emplace(prefix, Month{});
   Result<Month>& known = place->second;
+  std::map<std::string, std::string> ids_before_move;
   const auto add = [&](const std::string& value) {
     v1::WriteOffRecord record;
-    if (record.ParseFromString(value) && !in_file_.contains(record.id()))
+    if (record.ParseFromString(value) && record.cancelled()) ids_before_move[id_after_move(record)] = record.id();
+    if (!in_file_.contains(record.id()))
       known->others.push_back(std::move(record));
     else
       known->has_row_of_file = true;
@@ -402,6 +411,12 @@ Result<const WriteOffLines::Month*> WriteOffLines::month(const std::string& part
                  !list_chosen_ids(party, first_day, prefix, add) || listed_ > kListedWriteOffsMax))
     known = write_offs_unreadable();
   if (!known) return std::unexpected(known.error());
+  const auto is_moved_row = [&](const v1::WriteOffRecord& record) {
+    std::string id = record.id();
+    for (std::size_t moves = 0; moves < kMovesMax && ids_before_move.contains(id); ++moves) id = ids_before_move.at(id);
+    return in_file_.contains(id);
+  };
+  if (!ids_before_move.empty()) std::erase_if(known->others, is_moved_row);
   return &*known;
 }
 

@@ -12,6 +12,12 @@
 
 namespace kimberlite::prepare {
 
+std::string own_production_advice(const std::string& party) {
+  return absl::StrCat("The production of ", party,
+                      " is not in the ledger's stock, which has only imports and declared lots. Enter only the share "
+                      "of the goods that came from those.");
+}
+
 std::vector<EventWarning> warnings_about(const Allocation& allocation) {
   std::vector<std::string> ids;
   std::int64_t left_out = 0;
@@ -35,6 +41,8 @@ std::vector<EventWarning> warnings_about(const Allocation& allocation) {
          {{"limit", kRepeatedMax}},
          absl::StrCat("A certificate can have at most ", kRepeatedMax,
                       " sources, so the smallest of the old lots stay in stock, and newer ones are taken.")});
+  if (!allocation.producer.empty() && !allocation.refusal)
+    warnings.push_back({kOwnProduction, {{"party", allocation.producer}}, own_production_advice(allocation.producer)});
   return warnings;
 }
 

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "node/facts/concerns/concern.h"
@@ -18,6 +19,8 @@ namespace kimberlite::prepare {
 
 /// An allocation lists at most this many lots that it left out.
 inline constexpr std::size_t kLeftOutLotsMax = 20;
+
+inline constexpr std::string_view kOwnProduction = "own_production";
 
 struct AllocatedLot {
   facts::StockLot lot;
@@ -35,12 +38,16 @@ struct Allocation {
   bool has_more = false;          ///< True if the three figures above are lower bounds.
   bool skips_small_lots = false;  ///< True if a re-export passed over small lots, to fit the limit on its sources.
   std::int64_t shortfall = 0;
+  std::string producer = {};  ///< The signer's code if the goods may be its own production, which is not in stock.
   /// Why the event got no sources, and must not be signed: SOURCE_OVERDRAWN for a shortfall, TOO_COSTLY if it needs too
   /// many lots, or UNAVAILABLE if the tables are unreadable or lag. The field is named as in JSON.
   std::optional<Error> refusal = {};
 };
 
-/// Returns the warnings "lots_left_out" and "small_lots_skipped", as far as they apply.
+/// Returns the sentences that tell a participant how to treat the stones that it mined.
+std::string own_production_advice(const std::string& party);
+
+/// Returns the warnings "lots_left_out", "small_lots_skipped" and kOwnProduction, as far as they apply.
 std::vector<EventWarning> warnings_about(const Allocation& allocation);
 
 /// Returns the value of the key "allocation" in the response of /v1/complete.

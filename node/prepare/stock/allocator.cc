@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <string>
-#include <utility>
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/stock.pb.h"
@@ -12,7 +11,6 @@
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/transaction.h"
 #include "node/prepare/empty_field.h"
-#include "node/prepare/stock/lot_choice.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 
@@ -24,7 +22,7 @@ struct EventAllocation {
   const StateReader& state;
   const SigningParty& signer;
   StockCandidates& candidates;
-  std::size_t further_lots;
+  StockDemand demand;
 
   std::optional<Allocation> of(v1::CertificateIssue& event) const {
     if (const auto earlier = find<v1::CertificateRecord>(event.number())) {
@@ -33,9 +31,7 @@ struct EventAllocation {
       if (!states_origin(event) && earlier->unknown_origin()) ledger::set_origins(event, ledger::origins_of(*earlier));
       return std::nullopt;
     }
-    return fill(event, {.day = event.issue_day(),
-                        .trader = event.exporter_trader(),
-                        .origins = states_origin(event) ? ledger::origins_of(event) : ledger::OriginSet()});
+    return fill(event);
   }
 
   std::optional<Allocation> of(v1::StockWriteOff& event) const {
@@ -43,24 +39,15 @@ struct EventAllocation {
       *event.mutable_sources() = earlier->sources();
       return std::nullopt;
     }
-    return fill(event, {.day = event.write_off_day(),
-                        .trader = event.trader(),
-                        .origins = ledger::listed_origins(event),
-                        .is_write_off = true,
-                        .takes_imports = event.kind() != v1::WRITE_OFF_KIND_NEVER_THERE});
+    return fill(event);
   }
 
   std::optional<Allocation> of(v1::CorrectCertificate& event) const {
-    auto certificate = find<v1::CertificateRecord>(event.number());
+    const auto& certificate = demand.corrected;
     if (!certificate || certificate->basis() != v1::BASIS_REEXPORT ||
         !ledger::acts_for(facts::RulesView(state, signer.ledger_time).context(), signer.party, certificate->exporter()))
       return std::nullopt;
-    StockDemand demand{.day = event.issue_day(),
-                       .trader = event.exporter_trader(),
-                       .origins = ledger::listed_origins(event),
-                       .corrected = std::move(certificate)};
-    for (const v1::Source& source : event.sources()) demand.fixed[source.number()] += source.weight_centicarats();
-    return fill(event, std::move(demand));
+    return fill(event);
   }
 
   template <typename Record>
@@ -69,9 +56,7 @@ struct EventAllocation {
   }
 
   template <typename Event>
-  std::optional<Allocation> fill(Event& event, StockDemand demand) const {
-    demand.weight = event.weight_centicarats();
-    demand.further_lots = further_lots;
+  std::optional<Allocation> fill(Event& event) const {
     if (!ledger::require_weight(demand.weight) || (!demand.trader.empty() && !is_holder_code(demand.trader)) ||
         !std::ranges::all_of(demand.origins.known, is_participant_code))
       return std::nullopt;
@@ -97,6 +82,29 @@ struct EventAllocation {
 
 }  // namespace
 
+StockDemand demand_of(const StateReader& state, const v1::Event& event) {
+  const auto common = [](const auto& entry, std::int32_t day, const std::string& trader) {
+    StockDemand demand{entry.weight_centicarats(), day, trader, ledger::listed_origins(entry)};
+    for (const v1::Source& source : entry.sources())
+      demand.fixed[source.number()] +=
+          std::clamp<std::int64_t>(source.weight_centicarats(), 0, ledger::kWeightMaxCenticarats);
+    return demand;
+  };
+  const v1::CertificateIssue& issue = event.certificate_issue();
+  StockDemand demand = common(issue, issue.issue_day(), issue.exporter_trader());
+  if (states_origin(issue)) demand.origins = ledger::origins_of(issue);
+  if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off)) {
+    demand = common(write_off, write_off.write_off_day(), write_off.trader());
+    demand.is_write_off = true;
+    demand.takes_imports = write_off.kind() != v1::WRITE_OFF_KIND_NEVER_THERE;
+  } else if (v1::CorrectCertificate correction;
+             event.other().UnpackTo(&correction) && is_record_id(correction.number())) {
+    demand = common(correction, correction.issue_day(), correction.exporter_trader());
+    demand.corrected = ledger::Transaction(state).find<v1::CertificateRecord>(correction.number());
+  }
+  return demand;
+}
+
 bool asks_for_allocation(const v1::Event& event) {
   const auto asks = [](const auto& message) { return message.allocated() && message.sources().empty(); };
   if (!event.has_other())
@@ -117,7 +125,8 @@ std::optional<Allocation> Allocator::allocate(const StateReader& state, const Si
   if (!asks_for_allocation(event) || !is_participant_code(signer.party) ||
       !facts::is_in_force(state, RulesFeature::kCorrections))
     return std::nullopt;
-  const EventAllocation allocation{state, signer, candidates_, further_lots};
+  EventAllocation allocation{state, signer, candidates_, demand_of(state, event)};
+  allocation.demand.further_lots = further_lots;
   if (event.has_certificate_issue()) return allocation.of(*event.mutable_certificate_issue());
   const auto allocate_packed = [&](auto message) {
     event.other().UnpackTo(&message);

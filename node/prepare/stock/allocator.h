@@ -2,8 +2,9 @@
 //
 // It takes the trader's own imports, then declared stock, and then all other imports. Imports go by their date of
 // receipt, and ties by id. A lot fits if all its origins were declared, or if none were, and if it was not received
-// after the event's date. Lots with a stop and frozen carats are left out. A correction keeps the sources that still
-// fit. If it lists sources that do not cover its weight, it takes exactly those carats from them, which can be none.
+// after the event's date (but see later_draws.h). Lots with a stop and frozen carats are left out. A correction keeps
+// the sources that still fit. If it lists sources that do not cover its weight, it takes exactly those carats from
+// them, which can be none.
 //
 // The tables only suggest lots, and their records in the state decide. Not thread-safe.
 #pragma once
@@ -16,6 +17,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/prepare/stock/allocation.h"
 #include "node/prepare/stock/candidates.h"
+#include "node/prepare/stock/lot_choice.h"
 #include "node/prepare/warnings/repeat_finder.h"
 #include "node/prepare/warnings/warnings.h"
 #include "proto/state/state_reader.h"
@@ -25,6 +27,10 @@ namespace kimberlite::prepare {
 /// Returns true for a re-export, a write-off or a correct.certificate that is marked as allocated and has no sources.
 /// A correction also asks if its sources do not cover its weight.
 bool asks_for_allocation(const v1::Event& event);
+
+/// Returns what a re-export, a write-off or a correct.certificate needs. The sources that it names are `fixed`. For
+/// other events the weight is 0.
+StockDemand demand_of(const StateReader& state, const v1::Event& event);
 
 class Allocator {
  public:
@@ -46,6 +52,7 @@ class Allocator {
   /// prices.
   std::optional<Allocation> allocate(const StateReader& state, const SigningParty& signer, v1::Event& event,
                                      std::size_t further_lots = 0);
+  StockCandidates& candidates() { return candidates_; }
 
  private:
   StockCandidates candidates_;

@@ -7,6 +7,7 @@
 #include <boost/json.hpp>
 #include <tuple>
 
+#include "kimberlite/v1/stock.pb.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
@@ -20,18 +21,13 @@ namespace {
 constexpr std::size_t kStockPageRows = 300;
 /// The most pages of one search, and the number of pages at which the cache is cleared.
 constexpr std::size_t kStockPagesMax = 2'000;
+/// A late entry is compared with about this many others.
+constexpr std::size_t kComparedEntriesMax = 1'000;
 
 std::unexpected<Error> stock_unreadable() {
   return fail(Reason::UNAVAILABLE, "allocated",
               "no lots were chosen, because the node's table of stock is unavailable or behind the ledger",
               "Try again in a minute, use another node, or name the sources.");
-}
-
-std::int64_t figure_in(const boost::json::object& row, const char* column) {
-  const boost::json::value* value = row.if_contains(column);
-  return value != nullptr && value->is_int64()
-             ? std::clamp<std::int64_t>(value->get_int64(), 0, ledger::kWeightMaxCenticarats)
-             : 0;
 }
 
 std::string origins_within(ledger::OriginSet origins) {
@@ -55,6 +51,13 @@ std::string stock_query(const LotSearch& search) {
 
 }  // namespace
 
+std::int64_t figure_in(const boost::json::object& row, const char* column) {
+  const boost::json::value* value = row.if_contains(column);
+  return value != nullptr && value->is_int64()
+             ? std::clamp<std::int64_t>(value->get_int64(), 0, ledger::kWeightMaxCenticarats)
+             : 0;
+}
+
 std::optional<boost::json::object> read_table_page(const TableLookup& tables, const std::string& query,
                                                    std::uint64_t height) {
   const auto response = tables ? tables(height == 0 ? query : absl::StrCat(query, "&wait_for=", height)) : std::nullopt;
@@ -71,16 +74,26 @@ std::optional<boost::json::object> read_table_page(const TableLookup& tables, co
 void StockCandidates::require_height(std::uint64_t height) {
   if (height <= height_) return;
   height_ = height;
+  entries_.clear();
   listings_.clear();
   cached_pages_ = 0;
 }
 
 void StockCandidates::note_changes(const StateChanges& changes) {
   for (const auto& [key, value] : changes) {
+    const auto note_entry = [&](const std::string& participant, const std::string& trader, std::int32_t day) {
+      for (const std::string& owner : {trader, std::string()})
+        entries_[{participant, owner}].keys_by_day[day].insert(key);
+    };
     if (key.starts_with(ledger::key_of<v1::LotRecord>())) {
       if (v1::LotRecord lot; lot.ParseFromString(value)) note_lot(facts::stock_lot(lot));
     } else if (key.starts_with(ledger::key_of<v1::CertificateRecord>())) {
-      if (v1::CertificateRecord import; import.ParseFromString(value)) note_lot(facts::stock_lot(import));
+      v1::CertificateRecord record;
+      if (record.ParseFromString(value)) note_lot(facts::stock_lot(record));
+      if (record.allocated()) note_entry(record.exporter(), record.exporter_trader(), record.issue_day());
+    } else if (key.starts_with(ledger::key_of<v1::WriteOffRecord>())) {
+      if (v1::WriteOffRecord record; record.ParseFromString(value) && record.allocated())
+        note_entry(record.participant(), record.trader(), record.write_off_day());
     }
   }
 }
@@ -94,6 +107,13 @@ void StockCandidates::note_lot(facts::StockLot lot) {
 Result<boost::json::object> StockCandidates::read(const std::string& query) const {
   if (auto page = read_table_page(tables_, query, height_)) return *std::move(page);
   return stock_unreadable();
+}
+
+Result<std::vector<boost::json::object>> StockCandidates::rows(const std::string& query) const {
+  TRY_ASSIGN(boost::json::object page, read(query));
+  std::vector<boost::json::object> all;
+  for (boost::json::value& row : page.at("rows").get_array()) all.push_back(std::move(row.get_object()));
+  return all;
 }
 
 Result<std::list<facts::StockLot>> StockCandidates::next_page(const LotSearch& search, Listing& listing) {
@@ -149,12 +169,10 @@ Result<void> StockCandidates::for_each(const LotSearch& search,
 
 Result<std::int64_t> StockCandidates::stock_at_most(const std::string& participant,
                                                     const ledger::OriginSet& origins) const {
-  TRY_ASSIGN(const boost::json::object sums,
-             read(absl::StrCat("stock_balances?participant=", participant,
-                               origins.empty() ? "" : origins_within(origins), "&sums=")));
-  const boost::json::array& rows = sums.at("rows").get_array();
-  if (rows.empty()) return stock_unreadable();
-  std::int64_t total = figure_in(rows.front().get_object(), "left_centicarats");
+  TRY_ASSIGN(const auto sums, rows(absl::StrCat("stock_balances?participant=", participant,
+                                                origins.empty() ? "" : origins_within(origins), "&sums=")));
+  if (sums.empty()) return stock_unreadable();
+  std::int64_t total = figure_in(sums.front(), "left_centicarats");
   for (const auto& [position, lot] : changed_open_)
     total = std::min(total + lot.remaining, ledger::kWeightMaxCenticarats);
   return total;
@@ -166,19 +184,57 @@ std::int64_t StockCandidates::added_after(const v1::CertificateRecord& import, s
     if (delivery.receipt_day() > day) weight += delivery.weight_centicarats();
   const std::size_t expected = facts::undated_supplements_after(import, day).size();
   if (expected == 0) return weight;
-  const auto page = read(absl::StrCat("supplements?number=", import.number(), "&limit=", kStockPageRows));
+  const auto page = rows(absl::StrCat("supplements?number=", import.number(), "&limit=", kStockPageRows));
   if (!page) return import.received_centicarats();
   std::size_t found = 0;
-  for (const boost::json::value& row : page->at("rows").get_array()) {
-    const auto time = parse_time(text_at(row.get_object(), "at"));
-    if (parse_date(text_at(row.get_object(), "receipt_date")) || (time && !facts::is_after_local_day(*time, day)))
-      continue;
+  for (const boost::json::object& row : *page) {
+    const auto time = parse_time(text_at(row, "at"));
+    if (parse_date(text_at(row, "receipt_date")) || (time && !facts::is_after_local_day(*time, day))) continue;
     ++found;
-    weight = std::min(weight + figure_in(row.get_object(), "weight_centicarats"), import.received_centicarats());
+    weight = std::min(weight + figure_in(row, "weight_centicarats"), import.received_centicarats());
   }
   // The tables also omit supplements that a correction merged into the first delivery.
   const bool are_merged = import.receipt_corrections() > 0 && !changed_days_.contains(import.number());
   return found >= expected || are_merged ? weight : import.received_centicarats();
+}
+
+Result<std::set<std::string>> StockCandidates::entries_since(const LotSearch& search, std::int32_t day) {
+  Entries& entries = entries_[{search.participant, search.owner}];
+  const auto list = [&](const std::string& prefix, std::string query, const char* trader,
+                        const char* date) -> Result<void> {
+    if (!search.owner.empty()) absl::StrAppend(&query, "&", trader, "=", search.owner);
+    TRY_ASSIGN(const auto page,
+               rows(absl::StrCat(query, "&allocated=1&order=-", date, "&limit=", kComparedEntriesMax)));
+    for (const boost::json::object& row : page)
+      entries.keys_by_day[parse_date(text_at(row, date)).value_or(0)].insert(prefix + text_at(row, "key"));
+    return {};
+  };
+  if (!entries.listed_from || day < *entries.listed_from) {
+    TRY(list(ledger::key_of<v1::CertificateRecord>(),
+             absl::StrCat("certificates?exporter=", search.participant, "&issued.from=", format_date(day)),
+             "exporter_trader", "issue_date"));
+    TRY(list(ledger::key_of<v1::WriteOffRecord>(),
+             absl::StrCat("write_offs?participant=", search.participant, "&entered.from=", format_date(day)), "trader",
+             "write_off_date"));
+    entries.listed_from = day;
+  }
+  std::set<std::string> keys;
+  for (const auto& [date, of_day] : entries.keys_by_day) {
+    if ((keys.empty() && date <= day) || keys.size() >= kComparedEntriesMax) break;
+    keys.insert(of_day.begin(), of_day.end());
+  }
+  return keys;
+}
+
+bool StockCandidates::exports_production(const std::string& participant, std::int32_t today) {
+  constexpr std::int32_t kYearDays = 365;
+  if (!exports_production_.contains(participant)) {
+    const auto page =
+        rows(absl::StrCat("certificates?exporter=", participant,
+                          "&basis=production&issued.from=", format_date(today - kYearDays), "&order=-issued&limit=1"));
+    exports_production_[participant] = !page || !page->empty();
+  }
+  return exports_production_.at(participant);
 }
 
 }  // namespace kimberlite::prepare

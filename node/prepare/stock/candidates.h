@@ -12,6 +12,7 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "node/facts/stock_lot.h"
 #include "node/ledger/lookups/origin_set.h"
@@ -25,6 +26,9 @@ namespace kimberlite::prepare {
 /// or lack the block at `height`.
 std::optional<boost::json::object> read_table_page(const TableLookup& tables, const std::string& query,
                                                    std::uint64_t height);
+
+/// Returns a weight or a count from a row, or 0 if it is missing.
+std::int64_t figure_in(const boost::json::object& row, const char* column);
 
 struct LotSearch {
   std::string participant = {};
@@ -46,6 +50,8 @@ class StockCandidates {
   void require_height(std::uint64_t height);
   void note_changes(const StateChanges& changes);
 
+  /// Returns the first page of any table. Fails like for_each().
+  [[nodiscard]] Result<std::vector<boost::json::object>> rows(const std::string& query) const;
   /// Calls `visit` for each lot until it returns false. The lots from the table come without their origins, and those
   /// from a dry run are selected only by kind and owner. Fails with UNAVAILABLE if the tables are unreadable or lag.
   Result<void> for_each(const LotSearch& search, const std::function<bool(const facts::StockLot&)>& visit);
@@ -56,6 +62,11 @@ class StockCandidates {
   /// Returns the hundredths of a carat that supplements added to the import after `day`. Only the tables have the
   /// weights of undated ones, so all its carats count as late if those are unreadable, or are from a dry run.
   [[nodiscard]] std::int64_t added_after(const v1::CertificateRecord& import, std::int32_t day) const;
+  /// Returns the state keys of the allocated re-exports and write-offs of the search's owner that were entered from
+  /// `day` on, and possibly of older ones. Returns none unless one is dated after `day`. Fails like for_each().
+  Result<std::set<std::string>> entries_since(const LotSearch& search, std::int32_t day);
+  /// Returns true if the participant certified its own production in the year before `today`, or if that is unknown.
+  bool exports_production(const std::string& participant, std::int32_t today);
 
  private:
   using Position = std::pair<std::optional<std::int32_t>, std::string>;  ///< a lot's date and id
@@ -63,6 +74,10 @@ class StockCandidates {
     std::list<facts::StockLot> lots = {};
     std::string next = {};  ///< The query for the next page, or empty after the last one.
     std::size_t pages = 0;
+  };
+  struct Entries {
+    std::map<std::int32_t, std::set<std::string>, std::greater<>> keys_by_day;
+    std::optional<std::int32_t> listed_from;
   };
 
   [[nodiscard]] Result<boost::json::object> read(const std::string& query) const;
@@ -77,6 +92,9 @@ class StockCandidates {
   /// These two have at most one entry for each record that the dry run itself keeps.
   std::map<std::string, std::optional<std::int32_t>> changed_days_;
   std::map<Position, facts::StockLot> changed_open_;
+  /// By participant and trader. The empty trader has all entries of its participant.
+  std::map<std::pair<std::string, std::string>, Entries> entries_;
+  std::map<std::string, bool> exports_production_;  ///< by participant
 };
 
 }  // namespace kimberlite::prepare

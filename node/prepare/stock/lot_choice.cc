@@ -13,7 +13,9 @@
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/participants.h"
+#include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
+#include "node/prepare/stock/later_draws.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/messages/strict.h"
@@ -38,15 +40,33 @@ class LotChoice {
 
   Allocation choose() && {
     if (const Result<void> found = find_lots(); !found) return {.refusal = found.error()};
+    if (may_be_own_production()) result_.producer = search_.participant;
     if (missing() == 0) return std::move(result_);
     result_.refusal = result_.shortfall > 0 ? Error{Reason::SOURCE_OVERDRAWN, "carats", describe_shortfall()}
                                             : Error{Reason::TOO_COSTLY, "carats", describe_limit()};
     return std::move(result_);
   }
 
+  bool would_take(const facts::StockLot& lot) {
+    const auto found = lot.day <= demand_.day && fits(lot) ? assess(lot) : std::nullopt;
+    return found && !found->stop && (demand_.takes_imports || !lot.day);
+  }
+
  private:
   [[nodiscard]] std::int64_t missing() const { return demand_.weight - result_.taken; }
+  [[nodiscard]] bool is_dated_back() const { return demand_.corrected && demand_.day < demand_.corrected->issue_day(); }
   [[nodiscard]] bool is_partly_counted() const { return has_ended_early_ || search_.remaining_min > 0; }
+
+  /// Declared stock can include a country's own stones, and an undeclared re-export says by its basis that it has none.
+  [[nodiscard]] bool may_be_own_production() const {
+    const auto is_import = [](const AllocatedLot& one) { return one.taken > 0 && one.lot.day; };
+    if (!demand_.takes_imports || (missing() == 0 && std::ranges::none_of(result_.lots, is_import))) return false;
+    const auto party = ledger::Transaction(state_).find<v1::ParticipantRecord>(search_.participant);
+    if (!party || (party->role() != "producer" && party->role() != "both")) return false;
+    if (!demand_.origins.known.empty()) return demand_.origins.known.contains(search_.participant);
+    return demand_.is_write_off &&
+           (party->role() == "producer" || candidates_.exports_production(search_.participant, day_of(now_)));
+  }
 
   Result<void> find_lots() {
     TRY(take_fixed_lots());
@@ -86,8 +106,9 @@ class LotChoice {
     for (const v1::Source& source : demand_.corrected->sources()) {
       auto lot = facts::find_stock_lot(state_, source.number());
       if (missing() == 0 || !lot || !fits(*lot) || demand_.fixed.contains(source.number())) continue;
+      if (is_dated_back() && lot->day > demand_.day) continue;
       lot->remaining += source.weight_centicarats();
-      const std::int64_t late = demand_.day < demand_.corrected->issue_day() ? added_later(*lot) : 0;
+      const std::int64_t late = is_dated_back() ? added_later(*lot) : 0;
       const std::int64_t weight = std::min(source.weight_centicarats(), lot->remaining - late);
       if (weight <= 0) continue;
       kept_ += weight;
@@ -106,16 +127,53 @@ class LotChoice {
   Result<void> walk(bool is_declared, const std::string& owner) {
     search_.is_declared = is_declared;
     search_.owner = owner;
+    has_later_lots_ = false;
     for (LotSearch begun; begun != search_ && !has_ended_early_;) {
       begun = search_;
       TRY(candidates_.for_each(begun, [&](const facts::StockLot& lot) { return consider(lot) && begun == search_; }));
     }
+    // After the last walk, the refusal names a later entry even if no lot can make up for it.
+    const bool may_be_late = has_later_lots_ || (!is_declared && owner.empty() && demand_.day < day_of(now_));
+    return may_be_late && missing() > 0 && !has_ended_early_ ? take_later_lots() : Result<void>();
+  }
+
+  /// See later_draws.h.
+  Result<void> take_later_lots() {
+    TRY_ASSIGN(std::set<std::string> keys, candidates_.entries_since(search_, demand_.day));
+    if (is_dated_back()) keys.erase(ledger::key_of<v1::CertificateRecord>(demand_.corrected->number()));
+    LaterDraws draws(state_, demand_.day, keys, [&](const facts::StockLot& lot) {
+      return fits(lot) && (search_.owner.empty() || lot.owner == search_.owner);
+    });
+    later_entry_ = draws.example();
+    for (const auto& [day, weight] : taken_later_) draws.take(day, weight);
+    // Lots that the later entries could have taken come first, which also keeps the balances by origin.
+    for (const bool is_by_origin : {true, false}) {
+      std::size_t considered = 0;
+      TRY(candidates_.for_each(search_, [&](const facts::StockLot& candidate) {
+        const std::int32_t day = candidate.day.value_or(0);
+        if (day <= demand_.day || seen_.contains(candidate.id)) return true;
+        if (missing() == 0 || draws.room_for(day) == 0 || taken_weights_.size() == kRepeatedMax) return false;
+        if (auto found = assess(candidate); found && fits(found->lot)) {
+          const std::int64_t room = draws.room_for(day, is_by_origin ? found->lot.origins : ledger::OriginSet());
+          if (const std::int64_t weight = std::min({usable_in(*found), room, missing()}); weight > 0) {
+            draws.take(day, weight);
+            taken_later_[day] += weight;
+            reserved_[candidate.id] += weight;
+            take(std::move(found->lot), weight);
+          }
+        }
+        return ++considered < kConsideredLotsMax;
+      }));
+    }
     return {};
   }
 
+  std::int64_t usable_in(const AllocatedLot& one) {
+    return one.stop ? 0 : one.lot.remaining - one.lot.frozen - reserved_[one.lot.id];
+  }
+
   bool fits(const facts::StockLot& lot) {
-    if (lot.day > demand_.day || (!demand_.origins.empty() && !lot.origins.without(demand_.origins).empty()))
-      return false;
+    if (!demand_.origins.empty() && !lot.origins.without(demand_.origins).empty()) return false;
     const auto [holder, is_new] = acts_for_.try_emplace(lot.holder);
     if (is_new) holder->second = ledger::acts_for(rules_.context(), search_.participant, lot.holder);
     return holder->second;
@@ -123,7 +181,8 @@ class LotChoice {
 
   /// Returns false if no later candidate is needed.
   bool consider(const facts::StockLot& candidate) {
-    if (candidate.day > demand_.day) return false;
+    has_later_lots_ = candidate.day > demand_.day;
+    if (has_later_lots_) return false;
     const auto is_skipped = [&](const std::string& origin) { return search_.skipped_origins.contains(origin); };
     if (!fits(candidate) || std::ranges::any_of(candidate.origins.known, is_skipped) ||
         !seen_.insert(candidate.id).second)
@@ -135,8 +194,8 @@ class LotChoice {
       return false;
     }
     auto found = assess(candidate);
-    if (!found || found->lot.remaining <= 0 || !fits(found->lot)) return true;
-    const std::int64_t usable = found->stop ? 0 : found->lot.remaining - found->lot.frozen;
+    if (!found || found->lot.remaining <= 0 || found->lot.day > demand_.day || !fits(found->lot)) return true;
+    const std::int64_t usable = usable_in(*found);
     result_.excluded += found->lot.remaining - usable;
     const std::int64_t in_time = usable > 0 ? std::min(usable, found->lot.remaining - added_later(found->lot)) : 0;
     omits_supplements_ = omits_supplements_ || in_time < usable;
@@ -173,7 +232,7 @@ class LotChoice {
   void take(facts::StockLot lot, std::int64_t usable) {
     std::vector<AllocatedLot>& lots = result_.lots;
     const auto is_same = [&](const AllocatedLot& one) { return one.lot.id == lot.id; };
-    auto entry = demand_.corrected ? std::ranges::find_if(lots, is_same) : lots.end();
+    auto entry = demand_.corrected || lot.day > demand_.day ? std::ranges::find_if(lots, is_same) : lots.end();
     result_.matching += usable;
     if (entry != lots.end()) {
       taken_weights_.erase(taken_weights_.find(entry->taken));
@@ -231,6 +290,10 @@ class LotChoice {
           result_.has_more ? "At least " : "", format_hundredths(result_.excluded), " ct are stopped or frozen",
           demand_.is_write_off ? ", and can be written off only by naming their lots."
                                : ". For goods that left before an embargo, name their lots."));
+    if (!later_entry_.empty())
+      message.add_remedy(absl::StrCat("Entries with later dates, such as ", later_entry_,
+                                      ", were allocated some of that day's stock."));
+    if (!result_.producer.empty()) message.add_remedy(own_production_advice(result_.producer));
     if (omits_supplements_)
       message.add_remedy(
           "Carats that may be from later supplements are left out. If they had arrived by then, name their lots.");
@@ -264,11 +327,15 @@ class LotChoice {
   Allocation result_;
   std::multiset<std::int64_t> taken_weights_;  ///< One entry for each source.
   std::int64_t kept_ = 0;                      ///< The carats that a corrected certificate already holds, and that fit.
+  std::map<std::string, std::int64_t> reserved_ = demand_.reserved;  ///< Includes what it took from later lots.
+  std::map<std::int32_t, std::int64_t> taken_later_;                 ///< by date of receipt
+  std::string later_entry_;
   std::set<std::string> seen_;
   std::map<std::string, bool> acts_for_;  ///< by participant
   std::size_t further_ = 0;
   std::size_t too_small_ = 0;
   bool has_ended_early_ = false;
+  bool has_later_lots_ = false;
   bool omits_supplements_ = false;
 };
 
@@ -277,6 +344,12 @@ class LotChoice {
 Allocation choose_lots(const StateReader& state, const SigningParty& signer, const StockDemand& demand,
                        StockCandidates& candidates) {
   return LotChoice(state, signer, demand, candidates).choose();
+}
+
+bool would_take(const StateReader& state, const SigningParty& signer, const StockDemand& demand,
+                const facts::StockLot& lot) {
+  StockCandidates none(nullptr);
+  return LotChoice(state, signer, demand, none).would_take(lot);
 }
 
 }  // namespace kimberlite::prepare

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/stock_lot.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/prepare/stock/allocation.h"
 #include "node/prepare/stock/candidates.h"
@@ -21,18 +22,23 @@ inline constexpr std::size_t kConsideredLotsMax = 5'000;
 
 struct StockDemand {
   std::int64_t weight = 0;  ///< In hundredths of a carat.
-  std::int32_t day = 0;     ///< The latest date of receipt.
+  std::int32_t day = 0;     ///< The entry's date.
   std::string trader = {};
   ledger::OriginSet origins = {};  ///< Empty if any lot fits.
   bool is_write_off = false;       ///< Unlike a certificate, a write-off can be entered in parts.
   bool takes_imports = true;
   std::optional<v1::CertificateRecord> corrected = {};  ///< The re-export before its correction.
   std::map<std::string, std::int64_t> fixed = {};       ///< The weights that the user chose for some lots, by id.
+  std::map<std::string, std::int64_t> reserved = {};    ///< The weights that must stay in some lots, by id.
   std::size_t further_lots = 0;                         ///< As in Allocator::allocate().
 };
 
 /// REQUIRES: the weight, the trader and the origins are well-formed.
 Allocation choose_lots(const StateReader& state, const SigningParty& signer, const StockDemand& demand,
                        StockCandidates& candidates);
+
+/// Returns true if choose_lots() could take the carats that return to this lot.
+bool would_take(const StateReader& state, const SigningParty& signer, const StockDemand& demand,
+                const facts::StockLot& lot);
 
 }  // namespace kimberlite::prepare

@@ -9,7 +9,10 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/rules.h"
+#include "node/prepare/ledger_view.h"
+#include "node/prepare/stock/candidates.h"
 #include "node/prepare/warnings/warnings.h"
+#include "proto/base/error.h"
 #include "proto/crypto/ed25519.h"
 #include "proto/state/state_reader.h"
 
@@ -25,12 +28,17 @@ struct RefusedEvent {
 };
 
 struct WriteOffMove {
-  /// Sign them in one envelope, followed by the user's event. They have no prices, and have passed a dry run.
+  /// Sign them in one envelope, followed by the user's event. They have no prices, and have passed a dry run. They free
+  /// no spare carat, so if an undoing has come to need a second key, the user's event fails, and the envelope with it.
   std::vector<v1::Event> events = {};
   StateChanges changes = {};  ///< The effects of `events`.
   /// "write_off_moved" for each write-off, and the warnings about its new lots.
   std::vector<EventWarning> warnings = {};
 };
+
+/// As Preparer::explain(). It looks for the cause only while `searches_left` is positive, and counts that down.
+std::optional<WriteOffMove> explain_stock_refusal(const LedgerView& ledger, StockCandidates& candidates,
+                                                  const RefusedEvent& refused, Error& refusal, int& searches_left);
 
 /// Returns the value of the key "move" in the response of /v1/complete.
 boost::json::object to_json(const WriteOffMove& move);

@@ -15,6 +15,7 @@
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
 #include "proto/crypto/digest.h"
+#include "proto/messages/row_id.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::prepare {
@@ -53,6 +54,11 @@ std::string default_write_off_id(const StateReader& state, std::string_view part
     id = absl::StrCat(first, "-", entry);
   }
   return id;
+}
+
+std::string id_after_move(const v1::WriteOffRecord& record) {
+  return make_row_id(record.participant(), record.write_off_day(), reference_digest(record.id()), {})
+      .append(reference_of_row_id(record.id()));
 }
 
 EarlierEvent find_write_off(const StateReader& state, std::string_view party, const v1::StockWriteOff& event) {

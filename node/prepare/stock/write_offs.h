@@ -22,6 +22,10 @@ std::string content_id(std::string_view party, const v1::StockWriteOff& event);
 /// Returns content_id(), followed by -2, -3 and so on while the write-off with that id has been undone.
 std::string default_write_off_id(const StateReader& state, std::string_view party, const v1::StockWriteOff& event);
 
+/// Returns the id under which a move enters the write-off again, unless it has a default id. The id keeps the reference
+/// of a row, and must stay the same in later releases.
+std::string id_after_move(const v1::WriteOffRecord& record);
+
 /// Compares the event with the write-off that has its id or its default id, unless that was undone.
 EarlierEvent find_write_off(const StateReader& state, std::string_view party, const v1::StockWriteOff& event);
 

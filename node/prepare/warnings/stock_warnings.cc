@@ -25,29 +25,7 @@
 namespace kimberlite::prepare {
 namespace {
 
-void warn_of_other_owners(const StateReader& state, const std::string& trader, const ledger::Sources& sources,
-                          std::vector<EventWarning>& warnings) {
-  if (trader.empty()) return;
-  std::set<std::string> others;
-  std::int64_t weight = 0;
-  for (const v1::Source& source : sources) {
-    const auto lot = facts::find_stock_lot(state, source.number());
-    if (!lot || lot->owner.empty() || lot->owner == trader || !ledger::require_weight(source.weight_centicarats()))
-      continue;
-    others.insert(lot->owner);
-    weight = std::min(weight + source.weight_centicarats(), ledger::kWeightMaxCenticarats);
-  }
-  if (others.empty()) return;
-  const std::string carats = format_hundredths(weight);
-  const std::string owners = absl::StrJoin(others, ", ");
-  warnings.push_back(
-      {"other_traders_lots",
-       {{"trader", trader}, {"carats", carats}, {"owners", owners}},
-       ledger::concat({carats, " ct are taken from lots that other traders imported (", owners, "). Check that ",
-                       trader, " bought such goods, because the ledger does not record domestic sales."})});
-}
-
-/// `entry` is the English name of what draws from the sources on `day`.
+/// `entry` is the English name of what draws from the sources on `day`. An allocation takes later lots on purpose.
 void warn_of_later_sources(const StateReader& state, const ledger::Sources& sources, std::int32_t day,
                            std::string_view name, std::string_view entry, std::vector<EventWarning>& warnings) {
   for (const v1::Source& source : sources) {
@@ -100,8 +78,9 @@ void warn_before_write_off(const StateReader& state, const v1::StockWriteOff& ev
                                         " and then undone. Enter it again only if it was right after all."})});
   warn_of_other_owners(state, event.trader(), event.sources(), warnings);
   warn_of_later_supplements(state, event.sources(), event.write_off_day(), event.allocated(), warnings);
-  warn_of_later_sources(state, event.sources(), event.write_off_day(), "written_off_before_receipt", "write-off",
-                        warnings);
+  if (!event.allocated())
+    warn_of_later_sources(state, event.sources(), event.write_off_day(), "written_off_before_receipt", "write-off",
+                          warnings);
 }
 
 /// The state does not list the entries that draw from an import, so their dates cannot be compared.
@@ -138,6 +117,28 @@ void warn_of_earlier_supplement(const StateReader& state, const v1::ReceiptSuppl
 
 }  // namespace
 
+void warn_of_other_owners(const StateReader& state, const std::string& trader, const ledger::Sources& sources,
+                          std::vector<EventWarning>& warnings) {
+  if (trader.empty()) return;
+  std::set<std::string> others;
+  std::int64_t weight = 0;
+  for (const v1::Source& source : sources) {
+    const auto lot = facts::find_stock_lot(state, source.number());
+    if (!lot || lot->owner.empty() || lot->owner == trader || !ledger::require_weight(source.weight_centicarats()))
+      continue;
+    others.insert(lot->owner);
+    weight = std::min(weight + source.weight_centicarats(), ledger::kWeightMaxCenticarats);
+  }
+  if (others.empty()) return;
+  const std::string carats = format_hundredths(weight);
+  const std::string owners = absl::StrJoin(others, ", ");
+  warnings.push_back(
+      {"other_traders_lots",
+       {{"trader", trader}, {"carats", carats}, {"owners", owners}},
+       ledger::concat({carats, " ct are taken from lots that other traders imported (", owners, "). Check that ",
+                       trader, " bought such goods, because the ledger does not record domestic sales."})});
+}
+
 void add_stock_warnings(const StateReader& state, const v1::Event& event, const std::string& party,
                         std::vector<EventWarning>& warnings) {
   const v1::CertificateIssue& issue = event.certificate_issue();
@@ -146,8 +147,9 @@ void add_stock_warnings(const StateReader& state, const v1::Event& event, const 
   if (draft && draft->after.allocated())
     warn_of_other_owners(state, draft->after.exporter_trader(), draft->after.sources(), warnings);
   const auto check_dates = [&](const auto& reexport) {
-    warn_of_later_sources(state, reexport.sources(), reexport.issue_day(), "reexported_before_receipt", "re-export",
-                          warnings);
+    if (!reexport.allocated())
+      warn_of_later_sources(state, reexport.sources(), reexport.issue_day(), "reexported_before_receipt", "re-export",
+                            warnings);
   };
   check_dates(issue);
   warn_of_later_supplements(state, issue.sources(), issue.issue_day(), issue.allocated(), warnings);

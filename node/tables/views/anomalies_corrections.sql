@@ -36,7 +36,8 @@ FROM indicators, (
   SELECT *, (SELECT coalesce(sum(certificates), 0) FROM sums s
              WHERE what IN ('export', 'import') AND s.participant = k.participant AND period = quarter) AS shipments
   FROM (SELECT participant, quarter_of(ended) AS quarter, count(*) AS made
-        FROM corrections WHERE state = 'applied' GROUP BY participant, quarter) k
+        FROM corrections WHERE state = 'applied' AND key NOT IN (SELECT correction FROM moved_write_offs)
+        GROUP BY participant, quarter) k
 )
 WHERE indicator = 'A38' AND made >= CAST(minimum AS INTEGER) AND 100 * made >= watch * shipments;
 

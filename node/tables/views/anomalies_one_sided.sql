@@ -113,19 +113,21 @@ GROUP BY c.key;
 -- goods that only other participants ban is ordinary business, so those carats are `banned_elsewhere` instead of `lost`.
 CREATE VIEW one_sided_write_offs AS
 SELECT source AS record, max(iif(cancelled, undone, iif(is_bound IS NULL, NULL, entered))) AS at, weight,
-       sum(CASE WHEN cancelled THEN centicarats
+       sum(CASE WHEN undone IS NOT NULL THEN centicarats
+                WHEN id IN (SELECT new_id FROM moved_write_offs) THEN 0
                 WHEN julianday(entered) >= julianday(first_undone) AND write_off_date <= last_undone THEN -centicarats
                 ELSE 0 END) AS returned,
        sum(iif(NOT cancelled AND is_bound, centicarats, 0)) AS lost,
        sum(iif(NOT cancelled AND NOT is_bound, centicarats, 0)) AS banned_elsewhere
 FROM (
-  SELECT source, entered, write_off_date, cancelled, undone, s.weight_centicarats AS centicarats,
+  SELECT w.id, source, entered, write_off_date, cancelled, undone, s.weight_centicarats AS centicarats,
          left_centicarats + reexported_centicarats + written_off_centicarats AS weight,
          min(undone) OVER lot AS first_undone, max(undone) OVER lot AS last_undone,
          (SELECT max(r.importer IS NULL OR r.importer = l.participant
                        OR w.kind NOT IN ('polished', 'used_in_industry', 'lost_in_processing'))
           FROM restricted_origins r WHERE instr(l.origins, r.origin) AND entered BETWEEN r.since AND r.until) AS is_bound
-  FROM (SELECT *, (SELECT ended FROM corrections k WHERE k.key = last_correction) AS undone FROM write_offs) w
+  FROM (SELECT *, (SELECT ended FROM corrections k WHERE k.key = last_correction
+                     AND k.key NOT IN (SELECT correction FROM moved_write_offs)) AS undone FROM write_offs) w
   CROSS JOIN write_offs_sources s ON s.key = w.key CROSS JOIN stock_lots l ON l.source = s.number
   WHERE +l.origins IN (SELECT origins FROM restricted_origins CROSS JOIN stock_sums WHERE instr(origins, origin))
      OR +s.number IN (SELECT number FROM write_offs CROSS JOIN write_offs_sources USING (key) WHERE cancelled)

@@ -38,10 +38,19 @@ SELECT 'A45' AS indicator, holder AS subject, quarter_of(added) AS period,
        key || ': declared stock, added by motion ' || motion || ' on ' || substr(added, 1, 10) AS detail, key AS first_number
 FROM lots WHERE added IS NOT NULL;
 
+-- The allocated write-offs that were only moved to other lots: the event after the undoing entered the same again.
+CREATE VIEW moved_write_offs AS
+SELECT w.last_correction AS correction, n.id AS new_id
+FROM event_correct_write_off u CROSS JOIN write_offs w ON w.key = u.id
+CROSS JOIN event_stock_write_off n ON n.log_index = u.log_index AND n.position = u.position + 1
+WHERE w.cancelled AND w.proposals_count = 1 AND w.allocated AND n.allocated
+  AND (n.kind, n.weight_centicarats, n.write_off_date, n.trader) IS (w.kind, w.weight_centicarats, w.write_off_date, w.trader);
+
 -- A46: a large write-off that was undone, so that its carats can be re-exported again. A37 reports the late ones.
 CREATE VIEW a46 AS
 SELECT 'A46' AS indicator, participant AS subject, quarter_of(ended) AS period,
        'restored_carats' AS quantity, printf('%.2f', before_write_off_weight_centicarats / 100.0) AS value,
        key || ' undid a write-off' AS detail, key AS first_number
 FROM corrections
-WHERE state = 'applied' AND before_write_off_weight_centicarats >= (SELECT 100 * watch FROM indicators WHERE indicator = 'A46');
+WHERE state = 'applied' AND before_write_off_weight_centicarats >= (SELECT 100 * watch FROM indicators WHERE indicator = 'A46')
+  AND key NOT IN (SELECT correction FROM moved_write_offs);

@@ -3,15 +3,19 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <random>
 #include <string>
 #include <vector>
 
 #include "node/guidance/correction_offers.h"
 #include "node/ledger/state_key.h"
 #include "node/prepare/request/completion_request.h"
+#include "proto/messages/row_id.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
@@ -22,6 +26,8 @@ namespace kimberlite::prepare {
 namespace {
 
 using namespace test;
+using testing::ElementsAre;
+using testing::HasSubstr;
 namespace json = boost::json;
 
 class Allocating : public testing::Test {
@@ -68,10 +74,16 @@ class Allocating : public testing::Test {
     context.lookups.tables = context.lookups.stock = [&](const std::string& target) -> std::optional<TableResponse> {
       return TableResponse{tables::to_json(tables::run_query(database_, tables::parse_query(target).value()).value())};
     };
-    const json::object body{{"key", signer.public_key().hex()},
-                            {"try", true},
-                            {"day", format_date(world_.today())},
-                            {"events", json::array(events.begin(), events.end())}};
+    context.lookups.records = [&](const std::string& prefix, const RecordVisitor& visit) -> Result<void> {
+      for (const std::string& key : ledger_.rows("SELECT 'write-off/' || key FROM write_offs ORDER BY key"))
+        if (key.starts_with(prefix) && !visit(world_.state().get(key).value())) break;
+      return {};
+    };
+    json::object body{{"key", signer.public_key().hex()},
+                      {"try", true},
+                      {"day", format_date(world_.today())},
+                      {"events", json::array(events.begin(), events.end())}};
+    if (are_rows_) body["rows"] = json::array(events.size(), json::object());
     return complete_events(context, parse_completion_request(json::serialize(body)).value())
         .value()
         .at("events")
@@ -83,6 +95,32 @@ class Allocating : public testing::Test {
     json::object completed = entry(event).at("event").as_object();
     accept(world_, office_key(party_), event_from_json(completed).value());
     return completed;
+  }
+
+  /// Returns the move that the refusal of `event` offers, followed by the completed event.
+  std::vector<v1::Event> with_move(const json::object& event) {
+    const json::object refused = entry(event);
+    EXPECT_TRUE(refused.contains("move")) << refused;
+    auto typed = json::value_to<std::vector<json::object>>(refused.at("move").at("events"));
+    typed.push_back(event);
+    std::vector<v1::Event> events;
+    for (const json::value& one : entries(typed, office_key(party_)))
+      events.push_back(event_from_json(one.at("event").as_object()).value());
+    return events;
+  }
+  /// Signs with_move(), and returns the sources of all write-offs that then count.
+  std::vector<std::string> move_for(const json::object& event) {
+    EXPECT_EQ(world_.submit(office_key(party_), with_move(event)).verdict(), "accepted");
+    return ledger_.rows("SELECT sources FROM written_off WHERE NOT cancelled ORDER BY 1");
+  }
+  std::string refusal_without_move(const json::object& event) {
+    const json::object refused = entry(event);
+    EXPECT_FALSE(refused.contains("move"));
+    return json_text(refused.at("refusal").at("message"));
+  }
+  static json::object from(const char* number, int carats) {
+    return {{"allocated", false},
+            {"sources", json::array{json::object{{"number", number}, {"carats", std::to_string(carats)}}}}};
   }
 
   /// Returns the sources of an accepted event, "on ledger", or the reason for its refusal.
@@ -105,6 +143,7 @@ class Allocating : public testing::Test {
   World& world_ = ledger_.world;
   std::string party_ = "IN";
   std::uint64_t lag_ = 0;
+  bool are_rows_ = false;
 };
 
 TEST_F(Allocating, TakesTheTradersOldestMatchingLotsFirst) {
@@ -245,6 +284,7 @@ TEST_F(Allocating, ACorrectionKeepsTheSourcesThatStillFit) {
 TEST_F(Allocating, WarnsOfGoodsThatLeaveBeforeTheyArrive) {
   receive("BW-0000001", 10);
   json::object early = entry(issue(5)).at("event").as_object();
+  early.erase("allocated");
   EXPECT_EQ(warning(entry(early), "reexported_before_receipt"), "");
   early["issue_date"] = format_date(world_.today() - 1);
   EXPECT_NE(warning(entry(early), "reexported_before_receipt"), "");
@@ -318,6 +358,161 @@ TEST_F(Allocating, AWriteOffIsEnteredOnceUnlessItWasUndone) {
     EXPECT_NE(warning(doubtful, name), "") << name;
   EXPECT_EQ(text_at(enter(write_off(10)), "id"), id + "-2");
   EXPECT_EQ(outcome(entry(write_off(10))), "on ledger");
+}
+
+TEST_F(Allocating, ALateReturnTakesNoMoreThanWasInStockOnItsDate) {
+  receive("BW-0000001", 100);
+  const json::object then{{"write_off_date", format_date(world_.today())}};
+  receive("ZA-0000001", 100);
+  receive("BW-0000002", 100);
+  const json::array results = entries({issue(80), write_off(60, then), write_off(41, then)}, office_key("IN"));
+  EXPECT_EQ(outcome(results[1]), "BW-0000001:20.00 BW-0000002:40.00");
+  EXPECT_EQ(results[2].at("allocation").at("shortfall_carats"), "1.00");
+  enter(issue(80));
+  EXPECT_EQ(entry(write_off(60, then)).at("doubts"), json::array());
+  enter(write_off(60, then));
+  EXPECT_THAT(refusal_without_move(write_off(41, then)), testing::ContainsRegex("^1.00 ct are missing.*IN-0000001"));
+  json::object without_trader = write_off(40, then);
+  without_trader.erase("trader");
+  EXPECT_EQ(outcome(entry(without_trader)), "BW-0000002:40.00");
+}
+
+TEST_F(Allocating, ALateReexportKeepsItsLotsInACorrection) {
+  receive("BW-0000001", 10);
+  const json::object late = issue(10);
+  receive("BW-0000002", 10);
+  enter(write_off(10));
+  enter(late);
+  EXPECT_EQ(outcome(entry(correction({{"carats", "8"}}))), "BW-0000002:8.00");
+  EXPECT_EQ(outcome(entry(correction({{"issue_date", format_date(world_.today() - 2)}}))), "SOURCE_OVERDRAWN");
+}
+
+// The model is each trader's own book, which knows no lots. Odd rounds declare no origins, and use up all stock.
+TEST_F(Allocating, BalancesDoNotDependOnTheOrderOfEntry) {
+  std::uint64_t serial = 0;
+  std::map<std::string, int> book;
+  for (unsigned seed = 0; seed < 6; ++seed) {
+    SCOPED_TRACE(seed);
+    std::mt19937 random(seed);
+    std::vector<json::object> departures;
+    const auto depart = [&](const std::string& account, int carats) {
+      book[account] -= carats;
+      json::object fields;
+      if (seed % 2 == 0) fields["origins"] = account.substr(3);
+      const bool is_reexport = random() % 2 == 0;
+      fields[is_reexport ? "exporter_trader" : "trader"] = "IN-TRADER-" + account.substr(0, 2);
+      fields[is_reexport ? "number" : "id"] = certificate_number("IN", ++serial);
+      fields[is_reexport ? "issue_date" : "write_off_date"] = format_date(world_.today());
+      if (carats > 0) departures.push_back(is_reexport ? issue(carats, fields) : write_off(carats, fields));
+    };
+    for (int day = 0; day < 14; ++day) {
+      const std::string owner = random() % 2 == 0 ? "01" : "02";
+      const std::string account = owner + (random() % 2 == 0 ? " BW" : " ZA");
+      const int carats = std::uniform_int_distribution(1, 100)(random);
+      receive(certificate_number(account.substr(3), ++serial), carats, owner);
+      book[account] += carats;
+      depart(account, std::uniform_int_distribution(0, book[account])(random));
+    }
+    if (seed % 2 == 1)
+      for (const auto& [account, carats] : book) depart(account, carats);
+    std::ranges::shuffle(departures, random);
+    for (json::object& departure : departures) {
+      if (departure.contains("number")) departure["late_cause"] = "entered late";
+      const json::object result = entry(departure);
+      ASSERT_FALSE(result.contains("refusal")) << result;
+      for (const char* name : {"other_traders_lots", "written_off_before_receipt", "reexported_before_receipt"})
+        EXPECT_EQ(warning(result, name), "");
+      accept(world_, office_key("IN"), event_from_json(result.at("event").as_object()).value());
+    }
+    for (const auto& [account, carats] : book)
+      EXPECT_THAT(
+          ledger_.rows("SELECT left_centicarats / 100 FROM stock_balances WHERE owner || ' ' || origins = 'IN-TRADER-" +
+                       account + "'"),
+          ElementsAre(std::to_string(carats)))
+          << account;
+  }
+}
+
+TEST_F(Allocating, AMoveFreesOnlyTheCaratsThatAnEventNeeds) {
+  receive("BW-0000001", 3000);
+  receive("ZA-0000001", 5000);
+  const std::string id = text_at(enter(write_off(3000)), "id");
+  EXPECT_THAT(json_text(entry(issue(2000)).at("refusal").at("message")), HasSubstr(id));
+  EXPECT_THAT(refusal_without_move(issue(3001)), HasSubstr(id));
+  EXPECT_THAT(move_for(issue(2000)), ElementsAre("BW-0000001:1000.00; ZA-0000001:2000.00"));
+  EXPECT_THAT(move_for(correction({{"carats", "2100"}})), ElementsAre("BW-0000001:900.00; ZA-0000001:2100.00"));
+  EXPECT_THAT(move_for(correction(from("BW-0000001", 2200))), ElementsAre("BW-0000001:800.00; ZA-0000001:2200.00"));
+  json::object second = issue(100, from("BW-0000001", 100));
+  second["number"] = "IN-0000002";
+  EXPECT_THAT(move_for(second), ElementsAre("BW-0000001:700.00; ZA-0000001:2300.00"));
+  EXPECT_EQ(outcome(entry(write_off(3000))), "on ledger");
+  const std::string anomalies = "SELECT indicator FROM a46 UNION SELECT indicator FROM a47";
+  EXPECT_THAT(ledger_.rows(anomalies), testing::IsEmpty());
+  enter({{"action", "correct.write_off"}, {"id", id + "-5"}, {"cause", "mistaken"}});
+  EXPECT_THAT(ledger_.rows(anomalies), ElementsAre("A46", "A47"));
+}
+
+TEST_F(Allocating, AMoveLetsAnImportBeLoweredOrUndoneAndItsRowIsStillKnown) {
+  receive("BW-0000001", 100);
+  receive("ZA-0000001", 100);
+  receive("BW-0000002", 100);
+  const auto row = [&](int carats, const char* digest) {
+    return write_off(carats, {{"id", make_row_id("IN", world_.today(), digest, "ABCDEF")},
+                              {"origins", "BW"},
+                              {"write_off_date", format_date(world_.today())}});
+  };
+  enter(row(90, "00000001"));
+  EXPECT_THAT(move_for(correction({{"action", "correct.receipt"}, {"number", "BW-0000001"}, {"carats", "70"}})),
+              ElementsAre("BW-0000001:70.00; BW-0000002:20.00"));
+  EXPECT_THAT(move_for(correction({{"action", "correct.undo"}, {"number", "BW-0000001"}, {"step", "receipt"}})),
+              ElementsAre("BW-0000002:90.00"));
+  are_rows_ = true;
+  const json::array again = entries({row(5, "00000002"), row(90, "00000001")}, office_key("IN"));
+  EXPECT_TRUE(again[0].as_object().contains("bytes")) << again[0];
+  EXPECT_EQ(outcome(again[1]), "on ledger");
+  EXPECT_EQ(again[1].at("doubts"), json::array());
+}
+
+TEST_F(Allocating, ARefusalSaysWhyAWriteOffCannotBeMoved) {
+  receive("BW-0000001", 60);
+  receive("ZA-0000001", 100);
+  enter(write_off(10, from("BW-0000001", 10)));
+  enter(write_off(20, {{"origins", "BW"}}));
+  enter(write_off(30));
+  EXPECT_THAT(refusal_without_move(issue(60, from("BW-0000001", 60))),
+              testing::AllOf(HasSubstr("10.00 ct, tied to its lots"), HasSubstr("20.00 ct, no other lot fits")));
+  ledger_.advance_days(29);
+  const std::vector<v1::Event> outdated = with_move(issue(30));
+  ledger_.advance_days(2);
+  EXPECT_THAT(world_.submit(office_key("IN"), outdated).verdict(), HasSubstr("SOURCE_OVERDRAWN"));
+  EXPECT_THAT(refusal_without_move(issue(30)), HasSubstr("30.00 ct, undoing it needs a second key"));
+}
+
+TEST_F(Allocating, AProducerIsToldThatItsOwnStonesAreNotInStock) {
+  receive("BW-0000001", 10);
+  const auto is_told = [&](const char* role, const json::object& event) {
+    auto participant = world_.state().record<v1::ParticipantRecord>(ledger::key_of<v1::ParticipantRecord>("IN"));
+    participant.set_role(role);
+    world_.state().put(ledger::key_of<v1::ParticipantRecord>("IN"), participant);
+    return json::serialize(entry(event)).contains("The production of IN");
+  };
+  EXPECT_TRUE(is_told("producer", write_off(5)));
+  EXPECT_TRUE(is_told("producer", write_off(11)));
+  EXPECT_TRUE(is_told("producer", issue(5, {{"origins", "BW,IN"}})));
+  EXPECT_FALSE(is_told("producer", write_off(5, {{"origins", "BW"}})));
+  EXPECT_FALSE(is_told("trader", write_off(5)));
+  EXPECT_FALSE(is_told("both", write_off(5)));
+  accept(world_, office_key("IN"), production(world_, "IN-0000009", "AE", 100));
+  EXPECT_TRUE(is_told("both", write_off(5)));
+  const std::string today = format_date(world_.today());
+  enter({{"action", "licence.grant"},
+         {"id", "IN-L"},
+         {"kind", "mine"},
+         {"holder", "MINE"},
+         {"area", "PANNA"},
+         {"until_date", today}});
+  enter({{"action", "production.note"}, {"id", "IN-P"}, {"licence", "IN-L"}, {"carats", "5"}, {"mined_date", today}});
+  EXPECT_TRUE(is_told("both", write_off(5, from("IN-P", 5))));
 }
 
 }  // namespace
