@@ -12,6 +12,7 @@
 #include "cli/home/files.h"
 #include "proto/base/host_port.h"
 #include "proto/base/text_file.h"
+#include "proto/crypto/tls_trust.h"
 #include "proto/genesis/genesis_copy.h"
 
 namespace kimberlite::cli {

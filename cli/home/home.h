@@ -20,9 +20,6 @@ namespace kimberlite::cli {
 
 class AccessKey;
 
-/// The `tls` setting that selects the system's CA certificates instead of a file.
-inline constexpr std::string_view kSystemTrust = "system";
-
 /// The gRPC address that is used if neither client.toml nor --node names one.
 inline constexpr const char* kLocalNodeAddress = "127.0.0.1:7200";
 

@@ -11,16 +11,14 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <cstdlib>
-#include <filesystem>
 #include <limits>
 #include <system_error>
 
-#include "cli/home/home.h"
 #include "cli/http/connection_advice.h"
 #include "proto/base/assert.h"
 #include "proto/base/printable.h"
 #include "proto/base/release.h"
+#include "proto/crypto/tls_trust.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -63,11 +61,6 @@ bool has_ambiguous_length(const HttpHeaders& headers) {
   return std::ranges::count_if(headers, [](const auto& header) {
            return has_name(header, "Content-Length") || has_name(header, "Transfer-Encoding");
          }) > 1;
-}
-
-std::string variable_or(const char* name, const std::string& fallback) {
-  const char* value = std::getenv(name);
-  return value != nullptr && *value != '\0' ? value : fallback;
 }
 
 bool is_tls_error(CURLcode code) {
@@ -179,33 +172,12 @@ class HttpClient::Transfer {
     set(CURLOPT_PROXYHEADER, proxy_headers_.get());
   }
 
-  // libcurl verifies the certificate and its host name by default.
+  // By default, libcurl verifies the certificate and its host name, and accepts a chain without a root.
   void set_trust() {
-    if (client_.tls_ == kSystemTrust) {
-      trust_system();
-    } else if (!client_.tls_.empty()) {
-      set(CURLOPT_CAINFO, client_.tls_.c_str());
-      set(CURLOPT_CAPATH, kNoPath);  // Otherwise libcurl would also trust the system's folder of CAs.
-    }
-    set(CURLOPT_SSL_OPTIONS, long{CURLSSLOPT_NO_PARTIALCHAIN});
+    const TlsTrust trust = tls_trust_of(client_.tls_);
+    set(CURLOPT_CAINFO, trust.file.empty() ? kNoPath : trust.file.c_str());
+    set(CURLOPT_CAPATH, trust.folders.empty() ? kNoPath : trust.folders.c_str());
     set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
-  }
-
-  // As in OpenSSL, SSL_CERT_FILE replaces only the system's bundle of CAs, and SSL_CERT_DIR only its folder.
-  void trust_system() {
-    const char* bundle = nullptr;
-    curl_easy_getinfo(easy_.get(), CURLINFO_CAINFO, &bundle);
-    const std::string system_file = bundle != nullptr ? bundle : "";
-    const std::string file = variable_or("SSL_CERT_FILE", system_file);
-    const std::string folder = variable_or("SSL_CERT_DIR", "");
-    std::error_code ignored;
-    const bool has_file = std::filesystem::exists(file, ignored);
-    set(CURLOPT_CAINFO, has_file ? file.c_str() : kNoPath);
-    // The system's folder repeats its bundle, and with a folder libcurl parses the bundle again for each connection.
-    if (!folder.empty())
-      set(CURLOPT_CAPATH, folder.c_str());
-    else if (has_file && file == system_file)
-      set(CURLOPT_CAPATH, kNoPath);
   }
 
   void set_request() {

@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "cli/home/access_key.h"
-#include "cli/home/files.h"
 #include "cli/http/web_proxy.h"
 #include "cli/nodes/client.h"
+#include "proto/crypto/tls_trust.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -34,10 +34,9 @@ constexpr std::size_t kKeptRecordsMax = 64;
 /// Returns the channel credentials for a NodeAddress::tls value. If the CA file is unreadable, no server is trusted.
 std::shared_ptr<grpc::ChannelCredentials> credentials_of(const std::string& tls) {
   if (tls.empty()) return grpc::InsecureChannelCredentials();
-  constexpr const char* kOfThisMachine = "/etc/ssl/certs/ca-certificates.crt";
-  const auto trusted = read_file(tls == kSystemTrust ? kOfThisMachine : tls);
+  const std::string trusted = tls_trust_of(tls).pem();
   return grpc::SslCredentials(
-      {.pem_root_certs = trusted.value_or("none"), .pem_private_key = "", .pem_cert_chain = ""});
+      {.pem_root_certs = trusted.empty() ? "none" : trusted, .pem_private_key = "", .pem_cert_chain = ""});
 }
 
 std::shared_ptr<grpc::Channel> connect(const NodeAddress& address) {

@@ -10,6 +10,7 @@
 #include "cli/nodes/http_get.h"
 #include "proto/base/host_port.h"
 #include "proto/base/http_url.h"
+#include "proto/crypto/tls_trust.h"
 
 namespace kimberlite::cli {
 

@@ -20,6 +20,7 @@
 #include "proto/base/files.h"
 #include "proto/base/host_port.h"
 #include "proto/base/http_url.h"
+#include "proto/crypto/tls_trust.h"
 
 namespace kimberlite::setup {
 namespace {
@@ -60,25 +61,24 @@ bool is_renewal(const api::TlsPair& pair, const api::TlsPair& earlier) {
          ASN1_TIME_compare(X509_get0_notBefore(leaf_of(pair)), X509_get0_notBefore(leaf_of(earlier))) >= 0;
 }
 
-/// An empty path stands for this machine's authorities.
-bool is_trusted_by(const api::TlsPair& pair, const fs::path& authorities) {
+bool is_trusted_by(const api::TlsPair& pair, const TlsTrust& trust, bool needs_root = false) {
   const std::unique_ptr<X509_STORE, decltype(&X509_STORE_free)> store(X509_STORE_new(), X509_STORE_free);
   const std::unique_ptr<X509_STORE_CTX, decltype(&X509_STORE_CTX_free)> check(X509_STORE_CTX_new(),
                                                                               X509_STORE_CTX_free);
   STACK_OF(X509)* chain = nullptr;
   SSL_CTX_ctrl(pair.context->native_handle(), SSL_CTRL_GET_CHAIN_CERTS, 0, static_cast<void*>(&chain));
-  const int loaded = authorities.empty() ? X509_STORE_set_default_paths(store.get())
-                                         : X509_STORE_load_file(store.get(), authorities.c_str());
-  return loaded == 1 && X509_STORE_CTX_init(check.get(), store.get(), leaf_of(pair), chain) == 1 &&
-         X509_verify_cert(check.get()) == 1;
+  if (!trust.file.empty() && X509_STORE_load_file(store.get(), trust.file.c_str()) != 1) return false;
+  if (!trust.folders.empty()) X509_STORE_load_path(store.get(), trust.folders.c_str());
+  if (!needs_root) X509_STORE_set_flags(store.get(), X509_V_FLAG_PARTIAL_CHAIN);
+  return X509_STORE_CTX_init(check.get(), store.get(), leaf_of(pair), chain) == 1 && X509_verify_cert(check.get()) == 1;
 }
 
 /// Returns the value for `tls` in client.toml, or an empty string if no client could verify the certificate.
 std::string trust_setting(const api::TlsPair& pair, const fs::path& home) {
-  if (is_trusted_by(pair, {})) return "system";
-  for (const char* name : {kAuthorityName, kCertificateName})
-    if (is_trusted_by(pair, home / name)) return name;
-  return {};
+  if (is_trusted_by(pair, tls_trust_of(kSystemTrust))) return std::string(kSystemTrust);
+  if (is_trusted_by(pair, tls_trust_of((home / kAuthorityName).string()))) return kAuthorityName;
+  // Every chain verifies itself, but a client that trusts only the node's certificate fails after its renewal.
+  return is_trusted_by(pair, tls_trust_of((home / kCertificateName).string()), true) ? kCertificateName : "";
 }
 
 /// REQUIRES: the address comes from a parsed configuration.
