@@ -159,6 +159,7 @@ class HttpClient::Transfer {
     set(CURLOPT_PROTOCOLS_STR, "http,https");
     set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
     set(CURLOPT_NOSIGNAL, 1L);
+    set(CURLOPT_QUICK_EXIT, 1L);  // Otherwise a request that has timed out still waits for its name lookup.
     set(CURLOPT_CONNECTTIMEOUT_MS, kNeverMs);
     // Empty values keep libcurl from reading the proxy variables itself.
     const std::optional<WebProxy>& proxy = client_.proxy_;
@@ -187,7 +188,8 @@ class HttpClient::Transfer {
     if (request_.next_piece) {
       set(CURLOPT_UPLOAD, 1L);
       set(CURLOPT_INFILESIZE_LARGE, static_cast<curl_off_t>(request_.upload_bytes));
-      set(CURLOPT_EXPECT_100_TIMEOUT_MS, kNeverMs);
+      // Some proxies never send "100 Continue".
+      set(CURLOPT_EXPECT_100_TIMEOUT_MS, static_cast<long>(client_.timeout_ms_ / 2));
       append_header_line(headers_, "Expect: 100-continue");
     } else if (request_.method == "HEAD") {
       set(CURLOPT_NOBODY, 1L);

@@ -50,7 +50,8 @@ struct HttpRequest {
   HttpHeaders headers = {};
   std::string body = {};  ///< ignored for GET and HEAD
   /// If set, supplies a body of `upload_bytes` in non-empty pieces. It is first called after the server has accepted
-  /// the headers. From then on the timeout is longer, because a proxy may still be passing on what it has buffered.
+  /// the headers, or has been silent for half a timeout. From then on the timeout is longer, because a proxy may still
+  /// be passing on what it has buffered.
   std::function<Result<std::string>()> next_piece = {};
   std::uint64_t upload_bytes{};
   /// If set, is called after each of the client's timeouts in which the upload has not moved. Returning true ends the

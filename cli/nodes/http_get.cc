@@ -65,8 +65,12 @@ Error error_of_status(const HttpResponse& response, const std::string& url) {
   if (response.status == kHttpUriTooLong || response.status == kHttpHeadersTooLarge)
     return {Reason::BAD_REQUEST, url.substr(0, url.find('?')), "the request is longer than the server accepts",
             "Shorten the search text or the conditions."};
-  // Quote the start of the body, which may explain the failure, for example that only members may read the log.
   std::string message = "the server responded with HTTP status " + std::to_string(response.status);
+  if (const std::string moved = response.header("Location"); response.status / 100 == 3 && !moved.empty())
+    return {Reason::UNAVAILABLE, url,
+            message + ", which redirects to " + printable(utf8_prefix(moved, kErrorExcerptBytesMax)),
+            "The client follows no redirects. If you trust that address, use it instead."};
+  // Quote the start of the body, which may explain the failure, for example that only members may read the log.
   std::string_view excerpt = utf8_prefix(response.body, kErrorExcerptBytesMax);
   while (!excerpt.empty() && static_cast<unsigned char>(excerpt.back()) <= ' ') excerpt.remove_suffix(1);
   if (!excerpt.empty()) message += ": " + printable(excerpt);

@@ -241,6 +241,18 @@ TEST(HttpPut, WaitsForAProxyThatPassesOnItsBufferSlowly) {
   EXPECT_EQ(test::must(response)->body, "/file");
 }
 
+TEST(HttpPut, UploadsThroughAProxyThatNeverSendsContinue) {
+  const ScriptedServer server([](ServerSocket& socket, const std::string& target) {
+    std::string body(10, '\0');
+    boost::system::error_code error;
+    if (target == "/file") boost::asio::read(socket, boost::asio::buffer(body), error);
+    echo_target(socket, body);
+  });
+  const auto piece = []() -> Result<std::string> { return "0123456789"; };
+  const auto response = http_put({"node", "", server.address()}, 3 * kShortTimeoutMs, {"/file", "", 10, piece});
+  EXPECT_EQ(test::must(response)->body, "0123456789");
+}
+
 TEST(HttpPut, GivesUpOnANodeThatFreezes) {
   const ScriptedServer server([&server](ServerSocket& socket, const std::string& target) {
     if (target == "/file") send_bytes(socket, "HTTP/1.1 100 Continue\r\n\r\n");

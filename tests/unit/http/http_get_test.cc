@@ -139,7 +139,7 @@ TEST(HttpGet, SkipsInterimResponses) {
 TEST(HttpGet, DoesNotFollowRedirects) {
   OneShotServer server("127.0.0.1", "HTTP/1.1 302 Found\r\nLocation: /elsewhere\r\nContent-Length: 0\r\n\r\n");
   EXPECT_THAT(test::error_of(HttpGet("127.0.0.1:" + server.port(), kHttpTimeoutMs).get("/checkpoint")).message.text(),
-              HasSubstr("status 302"));
+              HasSubstr("status 302, which redirects to /elsewhere"));
 }
 
 TEST(HttpGet, RejectsOversizedAndAmbiguousResponses) {
