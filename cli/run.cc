@@ -33,11 +33,12 @@ constexpr std::int64_t kTimeoutSecondsMax = 3600;
 
 void add_global_options(CLI::App& app, Context& context) {
   app.add_option("--node", context.options.node,
-                 "gRPC address of the node to use (default: the node set in client.toml)")
+                 "Use only the node with this gRPC address (default: the nodes in client.toml)")
       ->transform(CLI::Validator(normalize_host_port, ""))
       ->type_name("HOST:PORT");
-  app.add_option("--http", context.options.http,
-                 "HTTP address of the node, for the commands that read its tables, its log or evidence files")
+  app.add_option(
+         "--http", context.options.http,
+         "Use only the node with this HTTP address. If client.toml does not list it, add --node for gRPC requests")
       ->transform(CLI::Validator(normalize_host_port, ""))
       ->type_name("HOST:PORT");
   app.add_option("--home", context.options.home,

@@ -77,7 +77,8 @@ Result<std::shared_ptr<const Keyring>> keyring_for_tables(const GlobalOptions& o
 /// responds.
 Result<NodeAddress> node_for_documents(const Context& context, const GenesisDocument& genesis) {
   TRY_ASSIGN(const auto key, load_document_access_key(context.options, genesis));
-  if (!context.options.http.empty()) return NodeAddress{"node", "", context.options.http, context.options.tls, key};
+  if (!context.options.http.empty())
+    return NodeAddress{"node", "", context.options.http, tls_for_log(context.options, context.options.http), key};
   const auto config = load_client_config(context.options, false);
   if (!config)
     return fail(config.error().reason, "--documents",

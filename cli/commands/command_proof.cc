@@ -75,17 +75,12 @@ ExitCode report_invalid_proof(const Context& context, const std::string& file, c
       ExitCode::kVerificationFailed);
 }
 
-/// Returns the path of the home folder's genesis document, which need not exist.
-std::filesystem::path home_genesis_file(const Context& context) {
-  return std::filesystem::path(context.options.home) / "genesis.json";
-}
-
 /// Returns the network that the options name or, if they name none, that of the home folder, if it has one.
 TrustedNetwork trusted_network(const Context& context, const LogLocation& options) {
   std::error_code ignored;
   const bool uses_home = options.genesis.empty() && options.fingerprint.empty() &&
-                         std::filesystem::exists(home_genesis_file(context), ignored);
-  return {options.fingerprint, uses_home ? home_genesis_file(context).string() : options.genesis};
+                         std::filesystem::exists(home_genesis_file(context.options), ignored);
+  return {options.fingerprint, uses_home ? home_genesis_file(context.options).string() : options.genesis};
 }
 
 CommandResult write_proof(const Context& context, const std::string& file, const std::string& bytes) {
@@ -251,7 +246,8 @@ Result<GenesisDocument> genesis_for_proof(const Context& context, const LogLocat
                 "the proof of a single record lacks the genesis document that a fingerprint identifies",
                 "Add --tiles to fetch that document from a node or mirror, or use --genesis instead.");
   if (!log.genesis.empty()) return load_genesis(log.genesis);
-  return log.fingerprint.empty() ? load_genesis(home_genesis_file(context)) : open_trusted_genesis(context, log);
+  return log.fingerprint.empty() ? load_genesis(home_genesis_file(context.options))
+                                 : open_trusted_genesis(context, log);
 }
 
 CommandResult verify(const Context& context, const VerifyOptions& options) {

@@ -132,44 +132,48 @@ std::string format_client_config(const ClientConfig& config) {
   return text.str();
 }
 
+std::filesystem::path home_genesis_file(const GlobalOptions& options) {
+  return std::filesystem::path(options.home) / "genesis.json";
+}
+
 namespace {
 
-std::filesystem::path home_genesis(const GlobalOptions& options) {
-  return std::filesystem::path(options.home) / "genesis.json";
+ClientConfig only_node(const NodeAddress& node) {
+  return {.default_node = node.name, .nodes = {node}, .submit = {}, .chain_id = {}};
+}
+
+/// REQUIRES: --node or --http is given.
+NodeAddress named_node(const ClientConfig& config, const GlobalOptions& options) {
+  const std::vector<NodeAddress> nodes = config.default_first();
+  const auto known = options.node.empty() ? std::ranges::find(nodes, options.http, &NodeAddress::http)
+                                          : std::ranges::find(nodes, options.node, &NodeAddress::grpc);
+  if (known == nodes.end() && !options.node.empty()) return {"node", options.node, options.http};
+  // Released scripts give --http the address of a proxy for the default node.
+  NodeAddress node = known == nodes.end() ? nodes.front() : *known;
+  node.is_grpc_assumed = known == nodes.end();
+  if (!options.http.empty()) node.http = options.http;
+  return node;
 }
 
 /// Loads the node addresses, leaving the chain id and the access key unset.
 Result<ClientConfig> chosen_nodes(const GlobalOptions& options) {
   const std::filesystem::path file = std::filesystem::path(options.home) / "client.toml";
-  std::error_code status;
-  if (!std::filesystem::exists(file, status)) {
-    const bool knows_network = std::filesystem::exists(home_genesis(options), status);
-    if (options.node.empty() && !knows_network) {
-      return fail(Reason::BAD_CONFIGURATION, file.string(), "the home folder has no client.toml",
-                  "Choose a network's home folder with --home DIR, or a node with --node HOST:PORT.");
-    }
-    // Default to the local node, on the ports that the Debian package configures.
-    const std::string grpc = options.node.empty() ? kLocalNodeAddress : options.node;
-    const std::string http = options.node.empty() && options.http.empty() ? "127.0.0.1:7300" : options.http;
-    return ClientConfig{
-        .default_node = "node", .nodes = {{"node", grpc, http, options.tls}}, .submit = {}, .chain_id = {}};
+  const bool names_node = !options.node.empty() || !options.http.empty();
+  // Default to the local node, on the ports that the Debian package configures.
+  ClientConfig config = only_node({"node", kLocalNodeAddress, options.node.empty() ? "127.0.0.1:7300" : ""});
+  if (std::error_code status; std::filesystem::exists(file, status)) {
+    TRY_ASSIGN(const auto text, read_file(file));
+    TRY_ASSIGN(config, parse_client_config(text, file.string()));
+  } else if (!names_node && !std::filesystem::exists(home_genesis_file(options), status)) {
+    return fail(Reason::BAD_CONFIGURATION, file.string(), "the home folder has no client.toml",
+                "Choose a network's home folder with --home DIR, or a node with --node HOST:PORT.");
   }
-  TRY_ASSIGN(auto text, read_file(file));
-  auto config = parse_client_config(text, file.string());
-  if (!config) return config;
-  if (!options.node.empty()) {
-    const auto known = std::find_if(config->nodes.begin(), config->nodes.end(),
-                                    [&](const NodeAddress& node) { return node.grpc == options.node; });
-    NodeAddress chosen = known == config->nodes.end() ? NodeAddress{"node", options.node, options.http} : *known;
-    config = ClientConfig{.default_node = chosen.name, .nodes = {chosen}, .submit = {}, .chain_id = {}};
-  }
-  for (NodeAddress& node : config->nodes) {
+  if (names_node) config = only_node(named_node(config, options));
+  for (NodeAddress& node : config.nodes)
     if (!options.tls.empty())
       node.tls = options.tls;
     else if (!node.tls.empty() && node.tls != kSystemTrust)  // The path is relative to client.toml.
       node.tls = std::filesystem::path(options.home) / node.tls;
-    if (!options.http.empty() && node.name == config->default_node) node.http = options.http;
-  }
   return config;
 }
 
@@ -178,7 +182,7 @@ Result<ClientConfig> chosen_nodes(const GlobalOptions& options) {
 Result<ClientConfig> load_client_config(const GlobalOptions& options, bool with_access_key) {
   auto config = chosen_nodes(options);
   std::error_code status;
-  if (!config || !std::filesystem::exists(home_genesis(options), status)) return config;
+  if (!config || !std::filesystem::exists(home_genesis_file(options), status)) return config;
   const auto genesis = load_home_genesis(options);
   if (!genesis) return fail(Reason::BAD_CONFIGURATION, genesis.error().field, genesis.error().message);
   config->chain_id = genesis->chain_id;
@@ -202,7 +206,7 @@ Result<GenesisDocument> load_genesis(const std::filesystem::path& file) {
 }
 
 Result<GenesisDocument> load_home_genesis(const GlobalOptions& options) {
-  const std::filesystem::path file = home_genesis(options);
+  const std::filesystem::path file = home_genesis_file(options);
   std::error_code status;
   if (!std::filesystem::exists(file, status)) {
     return fail(Reason::BAD_CONFIGURATION, file.string(), "the home folder has no genesis document",

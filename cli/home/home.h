@@ -31,7 +31,8 @@ struct NodeAddress {
   std::string tls = {};                                 ///< CA certificate file, or kSystemTrust; empty for plaintext
   std::shared_ptr<const AccessKey> access_key = {};     ///< signs access tokens; null for anonymous requests
   std::shared_ptr<const GenesisDocument> genesis = {};  ///< explains a chain id mismatch; may be null
-  /// Ignores `genesis`, which does not affect the connection.
+  bool is_grpc_assumed = false;                         ///< `http` is from --http, and may be another node
+  /// Ignores the members that do not affect the connection.
   friend bool operator==(const NodeAddress& a, const NodeAddress& b) {
     return a.name == b.name && a.grpc == b.grpc && a.http == b.http && a.tls == b.tls && a.access_key == b.access_key;
   }
@@ -56,9 +57,9 @@ struct ClientConfig {
 Result<ClientConfig> parse_client_config(std::string_view toml, const std::string& file);
 /// Returns the configuration as the text of client.toml.
 std::string format_client_config(const ClientConfig& config);
-/// Loads the configuration that the global options select. With --node, it contains only that node. Otherwise it
-/// contains the nodes in the home folder's client.toml. If the folder has genesis.json but no client.toml, it contains
-/// the local node on the Debian package's default ports. --http overrides the default node's HTTP address.
+/// Loads the configuration that the global options select. With --node or --http, it contains only that node. Otherwise
+/// it contains the nodes in the home folder's client.toml. If the folder has genesis.json but no client.toml, it
+/// contains the local node on the Debian package's default ports.
 ///
 /// Set `with_access_key` to false if the caller only relays requests or reads public data. No key for signing access
 /// tokens is then selected.
@@ -67,6 +68,8 @@ std::string format_client_config(const ClientConfig& config);
 Result<ClientConfig> load_client_config(const GlobalOptions& options, bool with_access_key = true);
 /// Reads and validates a genesis document.
 Result<GenesisDocument> load_genesis(const std::filesystem::path& file);
+/// Returns the path of the home folder's genesis document, which need not exist.
+std::filesystem::path home_genesis_file(const GlobalOptions& options);
 /// Loads genesis.json from the home folder. Fails with BAD_CONFIGURATION if it is missing.
 Result<GenesisDocument> load_home_genesis(const GlobalOptions& options);
 

@@ -8,6 +8,7 @@
 #include "cli/home/access_key.h"
 #include "cli/http/web_proxy.h"
 #include "cli/nodes/client.h"
+#include "cli/nodes/failover.h"
 #include "proto/crypto/tls_trust.h"
 
 namespace kimberlite::cli {
@@ -96,6 +97,7 @@ NodeConnection::NodeConnection(const NodeAddress& address)
     : channel_(connect(address)), reusable_until_(Clock::now() + kIdleReuseMax) {}
 
 std::shared_ptr<NodeConnection> NodeConnection::to(const NodeAddress& address) {
+  if (address.is_grpc_assumed) failover_list().warn_of_assumed_node(address);
   SharedConnections& shared = shared_connections();
   const std::pair key(address.grpc, address.tls);
   std::unique_lock lock(shared.mutex);

@@ -21,6 +21,15 @@ void FailoverList::reset(std::ostream* warnings) {
   const std::lock_guard lock(mutex_);
   silences_.clear();
   warnings_ = warnings;
+  has_named_assumed_node_ = false;
+}
+
+void FailoverList::warn_of_assumed_node(const NodeAddress& node) {
+  const std::lock_guard lock(mutex_);
+  if (warnings_ == nullptr || std::exchange(has_named_assumed_node_, true)) return;
+  *warnings_ << "warning: client.toml does not list " << printable(node.http)
+             << ", so gRPC requests go to the default node at " << printable(node.grpc)
+             << ". To choose their node, add --node.\n";
 }
 
 void FailoverList::record(const NodeAddress& node, RequestKind kind, const Error* error, Time started, Time now) {

@@ -43,6 +43,8 @@ class FailoverList {
   void record(const NodeAddress& node, RequestKind kind, const Error* error, Time started, Time now);
   /// Tells the user that other nodes replace this one, if it is silent. Warns once until the node responds again.
   void warn_if_silent(const NodeAddress& node);
+  /// Tells the user once that gRPC requests go to a node that --http may not have meant.
+  void warn_of_assumed_node(const NodeAddress& node);
   /// Returns the error of the request that found this port silent, or nullopt if the port should be tried.
   [[nodiscard]] std::optional<Error> silence_of(const NodeAddress& node, RequestKind kind, Time now) const;
   /// Returns whether either port of the node is silent.
@@ -63,6 +65,7 @@ class FailoverList {
   std::map<std::string, Silence> silences_;  ///< by HOST:PORT, so at most two for each configured node
   Time last_noticed_;
   std::ostream* warnings_{};
+  bool has_named_assumed_node_{};
 };
 
 /// Returns the process's list.

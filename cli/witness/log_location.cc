@@ -69,7 +69,7 @@ Result<std::unique_ptr<TileSource>> open_log(const Context& context, const std::
 Result<GenesisDocument> open_trusted_genesis(const Context& context, const LogLocation& location) {
   if (!location.fingerprint.empty()) return fingerprinted_genesis(context, location);
   if (!location.genesis.empty()) return load_genesis(location.genesis);
-  const auto of_home = std::filesystem::path(context.options.home) / "genesis.json";
+  const auto of_home = home_genesis_file(context.options);
   const auto of_copy = std::filesystem::path(location.tiles) / "genesis.json";
   std::error_code status;
   if (!std::filesystem::exists(of_home, status) && !location.tiles.empty() &&
