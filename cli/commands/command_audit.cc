@@ -119,8 +119,6 @@ void print_json(const Context& context, const GenesisDocument& genesis, const Au
     certificates[state] = count;
     total += count;
   }
-  json::array signers;
-  for (const auto& signer : report.signers) signers.push_back(json::value(signer));
   json::object summary{{"verified", report.finding_count == 0},
                        {"network_name", genesis.genesis->network_name()},
                        {"chain_id", genesis.chain_id.hex()},
@@ -131,7 +129,7 @@ void print_json(const Context& context, const GenesisDocument& genesis, const Au
                        {"tiles", report.tiles},
                        {"log_root", report.log_root.hex()},
                        {"state_root", report.state_root.hex()},
-                       {"signers", std::move(signers)},
+                       {"signers", json::array(report.signers.begin(), report.signers.end())},
                        {"signers_needed", report.signers_needed},
                        {"recoveries", recoveries_to_json(report.recoveries)},
                        {"certificate_count", total},
@@ -233,16 +231,11 @@ CommandResult audit(const Context& context, const AuditOptions& options) {
     TRY_ASSIGN(auto made, as_usage_error(TableFile::make(options.sqlite, genesis, keyring)));
     tables = std::move(made);
   }
-  std::unique_ptr<Progress> progress = std::make_unique<Progress>(context.err, "log entries", 0, false);
-  const auto on_progress = [&](std::uint64_t done, std::uint64_t total) {
-    if (total != progress->total())
-      progress = std::make_unique<Progress>(context.err, "log entries", total, Progress::stderr_is_terminal());
-    progress->update(done);
-  };
+  Progress progress(context.err, "log entries", 0, Progress::stderr_is_terminal());
   std::vector<v1::DocumentRecord> listed;
-  const auto report = audit_log(*source, genesis, on_progress, tables.get(), options.keep,
+  const auto report = audit_log(*source, genesis, progress.callback(), tables.get(), options.keep,
                                 options.documents ? document_collector(listed) : nullptr);
-  progress->finish();
+  progress.finish();
   source.reset();  // Closes its connections, which the node limits.
   const Result<void> written = tables ? tables->finish() : Result<void>();
   TRY(report);
@@ -251,13 +244,13 @@ CommandResult audit(const Context& context, const AuditOptions& options) {
     context.err << "warning: the whole log was audited, because the audit could not resume from "
                 << printable(options.keep) << ": " << printable(report->resume_file_error) << '\n';
   if (context.options.json && (!options.documents || report->finding_count > 0))
-    print_json(context, genesis, *report, source_name, progress->seconds(), {});
+    print_json(context, genesis, *report, source_name, progress.seconds(), {});
   if (report->finding_count > 0) {
     print_findings(context, *report);
     return ExitCode::kVerificationFailed;
   }
   if (!context.options.json) {
-    print_text(context, genesis, *report, source_name, *progress);
+    print_text(context, genesis, *report, source_name, progress);
     if (tables) context.out << "Wrote the verified ledger to the SQLite database " << options.sqlite << ".\n";
     if (tables && has_confidential_values(genesis))
       context.out
@@ -271,7 +264,7 @@ CommandResult audit(const Context& context, const AuditOptions& options) {
   warn_of_earlier_forks(context, source_name);
   if (!options.keep.empty()) warn_of_earlier_forks(context, std::filesystem::path(options.keep).parent_path());
   if (!options.documents) return ExitCode::kOk;
-  const double seconds = progress->seconds();
+  const double seconds = progress.seconds();
   const auto documents = audit_documents(context, document_node, listed);
   if (context.options.json)
     print_json(context, genesis, *report, source_name, seconds, documents ? std::optional(*documents) : std::nullopt);
@@ -283,13 +276,9 @@ CommandResult audit(const Context& context, const AuditOptions& options) {
 CommandResult mirror(const Context& context, const AuditOptions& options) {
   TRY_ASSIGN(const auto genesis, as_usage_error(open_trusted_genesis(context, options)));
   TRY_ASSIGN(const auto source, open_log(context, options.tiles, &genesis));
-  std::unique_ptr<Progress> progress = std::make_unique<Progress>(context.err, "tiles", 0, false);
-  const auto report = mirror_log(*source, genesis, options.out, [&](std::uint64_t done, std::uint64_t total) {
-    if (total != progress->total())
-      progress = std::make_unique<Progress>(context.err, "tiles", total, Progress::stderr_is_terminal());
-    progress->update(done);
-  });
-  progress->finish();
+  Progress progress(context.err, "tiles", 0, Progress::stderr_is_terminal());
+  const auto report = mirror_log(*source, genesis, options.out, progress.callback());
+  progress.finish();
   TRY(report);
   warn_of_earlier_forks(context, options.out);
   if (report->repaired > 0)
@@ -310,14 +299,6 @@ CommandResult mirror(const Context& context, const AuditOptions& options) {
   return ExitCode::kOk;
 }
 
-/// Returns the validator set that signs the newest checkpoint. Verifies every change of validators since the genesis
-/// document.
-Result<ValidatorSet> find_signers(const Context& context, const AuditOptions& options, const GenesisDocument& genesis) {
-  TRY_ASSIGN(const auto source, open_log(context, options.tiles, &genesis));
-  TRY_ASSIGN(const auto log, read_signed_log(*source, genesis));
-  return log.validators();
-}
-
 /// A callback that prints the signers of the newest checkpoint, in the format of `log-keys` or `log-policy`. `origin`
 /// is the log's name.
 using PrintSigners =
@@ -325,32 +306,24 @@ using PrintSigners =
 
 CommandResult show_signers(const Context& context, const AuditOptions& options, const PrintSigners& print) {
   TRY_ASSIGN(const auto genesis, as_usage_error(open_trusted_genesis(context, options)));
-  TRY_ASSIGN(const auto signers, find_signers(context, options, genesis));
-  print(context, signers, genesis.genesis->network_name());
+  TRY_ASSIGN(const auto source, open_log(context, options.tiles, &genesis));
+  TRY_ASSIGN(const auto log, read_signed_log(*source, genesis));
+  print(context, log.validators(), genesis.genesis->network_name());
   return ExitCode::kOk;
 }
 
 void print_log_keys(const Context& context, const ValidatorSet& signers, const std::string& origin) {
-  Table table({"node", "verifier key"});
   json::array list;
   const auto keys = log_keys(signers, origin);
-  for (std::size_t index = 0; index < keys.size(); ++index) {
-    const std::string& participant = signers[index].participant;
-    table.add({participant, keys[index].to_string()});
-    list.push_back(json::object{{"participant", participant}, {"verifier_key", keys[index].to_string()}});
-  }
-  if (context.options.json)
-    context.out << list << '\n';
-  else
-    table.print(context.out);
+  for (std::size_t index = 0; index < keys.size(); ++index)
+    list.push_back(
+        json::object{{"participant", signers[index].participant}, {"verifier_key", keys[index].to_string()}});
+  context.print_table(list, {{"node", "participant"}, {"verifier key", "verifier_key"}});
 }
 
 void print_log_policy(const Context& context, const ValidatorSet& signers, const std::string& origin) {
   const std::string policy = log_policy(signers, origin);
-  if (context.options.json)
-    context.out << json::object{{"policy", policy}} << '\n';
-  else
-    context.out << policy;
+  context.print(json::object{{"policy", policy}}, policy);
 }
 
 void add_source_options(CLI::App& command, AuditOptions& options) {

@@ -136,8 +136,7 @@ void collect_evidence(const Context& context, const NodeAddress& address, const 
 /// the ledger refuses further evidence against the same key.
 Result<void> report_proven(const Context& context, const ClientConfig& config, const GenesisDocument& genesis,
                            const EvidenceArguments& arguments, CollectedEvidence& all) {
-  TRY_ASSIGN(const auto status,
-             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  TRY_ASSIGN(const auto status, status_of_any_node(config, context.timeout_ms()));
   const TimeMs not_after{status.ledger_time_ms() + kNotAfterMs};
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   SignerChoice choice(wallet, genesis);

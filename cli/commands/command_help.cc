@@ -19,7 +19,6 @@
 #include "cli/event/event_verbs.h"
 #include "cli/monitor/monitor_metrics.h"
 #include "cli/terminal/context.h"
-#include "cli/terminal/table.h"
 #include "kimberlite/v1/certificate_state.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/reason.h"
@@ -39,13 +38,6 @@ constexpr std::array kReasonNames{
     KIMBERLITE_REASONS(KIMBERLITE_CLI_REASON)
 #undef KIMBERLITE_CLI_REASON
 };
-
-void show_table(const Context& context, const Table& table, const json::array& list) {
-  if (context.options.json)
-    context.out << list << '\n';
-  else
-    table.print(context.out);
-}
 
 /// Help text for one column of an import file.
 struct ColumnHelp {
@@ -123,77 +115,61 @@ void print_global_options(const Context& context, const CLI::App& app) {
 }
 
 void print_exit_codes(const Context& context, const CLI::App& /*app*/) {
-  Table table({">code", "name", "meaning"});
   json::array list;
-  for (const auto& row : kExitCodes) {
-    table.add({std::to_string(static_cast<int>(row.code)), std::string(row.name), std::string(row.meaning)});
+  for (const auto& row : kExitCodes)
     list.push_back(json::object{{"code", static_cast<int>(row.code)}, {"name", row.name}, {"meaning", row.meaning}});
-  }
-  show_table(context, table, list);
+  context.print_table(list, {{">code", "code"}, {"name", "name"}, {"meaning", "meaning"}});
 }
 
 void print_reasons(const Context& context, const CLI::App& /*app*/) {
-  Table table({"reason", "what to do"});
   json::array list;
-  for (const Reason reason : kReasonNames) {
-    table.add({std::string(reason_name(reason)), std::string(reason_remedy(reason))});
+  for (const Reason reason : kReasonNames)
     list.push_back(json::object{{"reason", reason_name(reason)}, {"remedy", reason_remedy(reason)}});
-  }
-  show_table(context, table, list);
+  context.print_table(list, {{"reason", "reason"}, {"what to do", "remedy"}});
 }
 
 void print_monitor_metrics(const Context& context, const CLI::App& /*app*/) {
-  Table table({"metric of `kimberlite monitor`", "labels", "meaning"});
   json::array list;
-  for (const auto& [name, labels, help] : monitor_metrics()) {
-    table.add({name, labels, help});
+  for (const auto& [name, labels, help] : monitor_metrics())
     list.push_back(json::object{{"name", name}, {"label", labels}, {"meaning", help}});
-  }
-  show_table(context, table, list);
+  context.print_table(list, {{"metric of `kimberlite monitor`", "name"}, {"labels", "label"}, {"meaning", "meaning"}});
 }
 
 void print_events(const Context& context, const CLI::App& /*app*/) {
-  Table table({"event", ">rules version", "signed by", "description"});
   json::array list;
   for (const EventKind& event : event_kinds()) {
-    const std::string signers = signer_description(event);
-    const std::string& help = event.option->help();
     const auto verb = std::ranges::find(event_verbs(), &event, &EventVerb::event);
-    table.add({std::string(event.name), std::to_string(event.since), signers, help});
     list.push_back(json::object{{"event", event.name},
                                 {"command", verb == event_verbs().end() ? "" : verb->command()},
                                 {"since_rules", event.since},
                                 {"signed_by", signing_key_kind(event)},
-                                {"signers", signers},
+                                {"signers", signer_description(event)},
                                 {"from", states_to_json(states_before(event, kNewestRulesVersion))},
                                 {"to", states_to_json({event.option->to().begin(), event.option->to().end()})},
-                                {"help", help}});
+                                {"help", event.option->help()}});
   }
-  show_table(context, table, list);
+  context.print_table(
+      list, {{"event", "event"}, {">rules version", "since_rules"}, {"signed by", "signers"}, {"description", "help"}});
 }
 
 void print_certificate_states(const Context& context, const CLI::App& /*app*/) {
-  Table table({"state", "verdict", "instruction to the officer"});
   json::array list;
   const auto& states = *v1::CertificateState_descriptor();
   for (int index = 1; index < states.value_count(); ++index) {
     const std::string name = value_name(*states.value(index));
     const v1::PaperVerdict verdict = states.value(index)->options().GetExtension(v1::means).verdict();
     const auto& shown = v1::PaperVerdict_descriptor()->FindValueByNumber(verdict)->options().GetExtension(v1::says);
-    table.add({name, shown.title(), shown.order()});
     list.push_back(json::object{{"state", name}, {"verdict", shown.title()}, {"instruction", shown.order()}});
   }
-  show_table(context, table, list);
+  context.print_table(list,
+                      {{"state", "state"}, {"verdict", "verdict"}, {"instruction to the officer", "instruction"}});
 }
 
 void print_import_columns(const Context& context, const CLI::App& /*app*/) {
-  Table table({"column", "meaning"});
   json::array list;
-  for (const auto& [name, meaning] : kImportColumns) {
-    table.add({std::string(name), std::string(meaning)});
+  for (const auto& [name, meaning] : kImportColumns)
     list.push_back(json::object{{"column", name}, {"meaning", meaning}});
-  }
-  show_table(context, table, list);
+  context.print_table(list, {{"column", "column"}, {"meaning", "meaning"}});
   if (!context.options.json) context.out << kImportExample;
 }
 
@@ -212,23 +188,16 @@ void collect_aliases(const CLI::App& command, const std::string& path,
 void print_aliases(const Context& context, const CLI::App& app) {
   std::set<std::pair<std::string, std::string>> aliases;
   collect_aliases(app, app.get_name() + " ", aliases);
-  Table table({"alias", "standard name"});
   json::array list;
-  for (const auto& [alias, name] : aliases) {
-    table.add({alias, name});
-    list.push_back(json::object{{"alias", alias}, {"name", name}});
-  }
-  show_table(context, table, list);
+  for (const auto& [alias, name] : aliases) list.push_back(json::object{{"alias", alias}, {"name", name}});
+  context.print_table(list, {{"alias", "alias"}, {"standard name", "name"}});
 }
 
 void print_event_fields(const Context& context, const EventKind& event) {
-  Table table({"field", "value", "meaning"});
   json::array list;
-  for (const auto& [name, value, meaning] : fields_of(*event.type)) {
-    table.add({name, value, meaning});
+  for (const auto& [name, value, meaning] : fields_of(*event.type))
     list.push_back(json::object{{"field", name}, {"value", value}, {"help", meaning}});
-  }
-  show_table(context, table, list);
+  context.print_table(list, {{"field", "field"}, {"value", "value"}, {"meaning", "help"}});
   if (!event.option->from().empty() && !context.options.json)
     context.out << "\nState of the certificate before the event: "
                 << json_text(states_to_json(states_before(event, kNewestRulesVersion)))

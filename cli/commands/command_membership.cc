@@ -40,8 +40,7 @@ Result<TimeMs> requested_time(const Context& context, const ClientConfig& config
     if (!parsed) return fail(parsed.error().reason, "--on", parsed.error().message);
     return TimeMs{(*parsed + 1) * kDayMs - 1};
   }
-  TRY_ASSIGN(const auto status,
-             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  TRY_ASSIGN(const auto status, status_of_any_node(config, context.timeout_ms()));
   return TimeMs{status.ledger_time_ms()};
 }
 

@@ -87,8 +87,7 @@ Result<void> check_is_node_key(RemoteState& state, const ledger::VotingSet& set,
 /// terminal is asked to confirm, and the function fails if the user declines.
 Result<void> confirm_if_network_stops(const Context& context, const ClientConfig& config, const ValidatorChange& change,
                                       bool yes) {
-  TRY_ASSIGN(const auto status,
-             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  TRY_ASSIGN(const auto status, status_of_any_node(config, context.timeout_ms()));
   const auto warning = quorum_warning(change, status);
   if (!warning) return {};
   context.err << "warning: " << *warning << '\n';
@@ -102,8 +101,7 @@ Result<void> wait_final_everywhere(const Context& context, const ClientConfig& c
   std::string late;
   std::uint64_t height = 0;
   for (int attempt = 0; attempt < kFinalityPollsMax; ++attempt) {
-    TRY_ASSIGN(const auto status,
-               call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+    TRY_ASSIGN(const auto status, status_of_any_node(config, context.timeout_ms()));
     if (height == 0) height = status.final_height();
     // A node that is catching up lists no validators.
     late = status.validators().empty() && !status.progressing() ? " " + status.participant() : "";

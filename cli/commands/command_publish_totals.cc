@@ -37,8 +37,7 @@ struct PublishArguments {
 Result<guidance::TradeDraft> draft_quarter(const Context& context, const ClientConfig& config,
                                            const GenesisDocument& genesis, const PublishArguments& arguments) {
   TRY(check_party(context, arguments.party));
-  TRY_ASSIGN(const auto status,
-             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  TRY_ASSIGN(const auto status, status_of_any_node(config, context.timeout_ms()));
   tables::Query trade_query = tables::quarter_trade_query(arguments.party, arguments.period);
   // Tables that lag behind would understate the carats in the report.
   trade_query.wait_for = status.final_height();
@@ -106,7 +105,7 @@ Result<void> send_draft_event(const Context& context, const ClientConfig& config
   return {};
 }
 
-Result<void> publish_quarter(const Context& context, const PublishArguments& arguments) {
+CommandResult publish_quarter(const Context& context, const PublishArguments& arguments) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
   TRY_ASSIGN(const auto draft, draft_quarter(context, config, genesis, arguments));
@@ -125,7 +124,7 @@ Result<void> publish_quarter(const Context& context, const PublishArguments& arg
   } else if (!sends) {
     context.out << (draft.events.empty() ? "Nothing is left to publish for this quarter.\n" : "Nothing was sent.\n");
   }
-  return {};
+  return ExitCode::kOk;
 }
 
 }  // namespace
@@ -150,10 +149,7 @@ void add_publish_totals_command(CLI::App& app, Context& context) {
       "A total that could reveal a single price is held back, and is published later together with the following "
       "quarters. After a late correction, run the command again to restate the certificates and carats. "
       "If the command is interrupted, run it again.");
-  context.on_run(*command, [&context, arguments] {
-    const Result<void> published = publish_quarter(context, *arguments);
-    return published ? ExitCode::kOk : context.report(published.error());
-  });
+  context.on_run(*command, [&context, arguments] { return publish_quarter(context, *arguments); });
 }
 
 }  // namespace kimberlite::cli

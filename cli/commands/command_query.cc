@@ -45,6 +45,7 @@
 #include "proto/base/assert.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 #include "proto/text/record_json.h"
 
@@ -306,15 +307,9 @@ CommandResult show(const Context& context, const std::string& typed) {
 
 /// Returns the certificate states as they appear in JSON records, such as "shipped".
 std::vector<std::string> certificate_states() {
-  constexpr std::string_view kPrefix = "CERTIFICATE_STATE_";
   std::vector<std::string> names;
   const auto& states = *v1::CertificateState_descriptor();
-  for (int i = 0; i < states.value_count(); ++i) {
-    if (states.value(i)->number() == 0) continue;
-    names.emplace_back(states.value(i)->name().substr(kPrefix.size()));
-    std::ranges::transform(names.back(), names.back().begin(),
-                           [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
-  }
+  for (int index = 1; index < states.value_count(); ++index) names.push_back(value_name(*states.value(index)));
   return names;
 }
 
@@ -349,8 +344,7 @@ std::optional<Result<void>> for_each_table_match(
        {std::pair("state", &options.state), {"exporter", &options.exporter}, {"importer", &options.importer}})
     if (!value->empty()) query.conditions.push_back({column, *value});
   if (query.conditions.empty() || options.limit == 0 || options.limit > tables::kRowsMax) return std::nullopt;
-  TRY_ASSIGN(const auto status,
-             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  TRY_ASSIGN(const auto status, status_of_any_node(config, context.timeout_ms()));
   query.wait_for = status.final_height();
   const auto named = query_tables(context, query);
   if (!named) return std::nullopt;

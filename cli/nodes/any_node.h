@@ -56,6 +56,11 @@ auto call_any_node(const ClientConfig& config, std::int64_t timeout_ms, const Ca
       config.default_first(), {.kind = {NodePort::kGrpc, timeout_ms}, .call = call_node, .is_ready = is_ready});
 }
 
+/// Requests a new status from the node that call_any_node() chooses.
+inline Result<v1::GetStatusResponse> status_of_any_node(const ClientConfig& config, std::int64_t timeout_ms) {
+  return call_any_node(config, timeout_ms, [](NodeClient& node) { return node.status(); });
+}
+
 /// Returns the status of the node that call_any_node() chooses. It may be as old as ready_status_lifetime().
 inline Result<v1::GetStatusResponse> recent_status_of_any_node(const ClientConfig& config, std::int64_t timeout_ms) {
   return call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.recent_status(config.chain_id); });

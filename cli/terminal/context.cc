@@ -2,9 +2,12 @@
 
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
+#include <vector>
 
 #include "cli/terminal/colour.h"
+#include "cli/terminal/table.h"
 #include "proto/base/printable.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -35,6 +38,20 @@ void Context::print_saved(const std::string& file) const {
 
 void Context::print(const boost::json::value& json, const std::string& text) const {
   out << (options.json ? boost::json::serialize(json) + '\n' : text);
+}
+
+void Context::print_table(const boost::json::array& rows,
+                          std::initializer_list<std::pair<const char*, const char*>> columns) const {
+  if (options.json) return print(rows, "");
+  std::vector<std::string> headers;
+  for (const auto& [header, key] : columns) headers.emplace_back(header);
+  Table table(std::move(headers));
+  for (const boost::json::value& row : rows) {
+    std::vector<std::string> cells;
+    for (const auto& [header, key] : columns) cells.push_back(json_text(row.at(key)));
+    table.add(std::move(cells));
+  }
+  table.print(out);
 }
 
 ExitCode Context::report(const Error& error) const {

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <expected>
 #include <functional>
+#include <initializer_list>
 #include <optional>
 #include <ostream>
 #include <string>
@@ -13,8 +14,9 @@
 #include "proto/base/error.h"
 
 namespace boost::json {
+class array;
 class value;
-}
+}  // namespace boost::json
 
 namespace CLI {
 class App;
@@ -66,6 +68,10 @@ struct Context {
   void print_saved(const std::string& file) const;
   /// Prints `json` as one line with --json, and otherwise `text`.
   void print(const boost::json::value& json, const std::string& text) const;
+  /// Prints a list of objects as one line with --json, and otherwise as a table. Each column is a Table's header and
+  /// the key of its cells.
+  void print_table(const boost::json::array& rows,
+                   std::initializer_list<std::pair<const char*, const char*>> columns) const;
   /// Returns the timeout for one request to a node.
   [[nodiscard]] std::int64_t timeout_ms() const { return options.timeout_s * 1000; }
   /// Prints "error: REASON field: message. remedy" to `err`, and returns the exit code for the error's reason.

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <ostream>
 #include <string>
+#include <utility>
 
 namespace kimberlite::cli {
 
@@ -22,6 +23,13 @@ class Progress {
 
   /// Sets the number of completed units. Redraws the bar at most ten times a second.
   void update(std::uint64_t done);
+  /// Returns a callback that takes the completed units and the total. A new total restarts the clock.
+  auto callback() {
+    return [this](std::uint64_t done, std::uint64_t total) {
+      if (std::exchange(total_, total) != total) start_ = Clock::now();
+      update(done);
+    };
+  }
   /// Draws the final state and ends the line. Further calls do nothing.
   void finish();
   [[nodiscard]] std::uint64_t total() const { return total_; }
