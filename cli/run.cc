@@ -18,6 +18,7 @@
 #include "cli/nodes/connection.h"
 #include "cli/nodes/failover.h"
 #include "cli/terminal/context.h"
+#include "cli/terminal/json_output.h"
 #include "cli/terminal/option_checks.h"
 #include "proto/base/release.h"
 #include "proto/crypto/signature_rules.h"
@@ -62,7 +63,7 @@ void add_global_options(CLI::App& app, Context& context) {
                  "On a network with confidential values, decrypt them with the viewing keys and exported values in "
                  "this folder (default: viewing-keys in the home folder, and then your own node)")
       ->type_name("DIR");
-  app.add_flag("--json", context.options.json, "Print the result as JSON");
+  app.add_flag("--json", context.options.json, "Print the result or the error as JSON");
   app.add_option("--timeout", context.options.timeout_s, "Seconds to wait for each response from a node")
       ->check(CLI::Range(std::int64_t{1}, kTimeoutSecondsMax))
       ->capture_default_str();
@@ -162,6 +163,27 @@ Explanation describe_usage_error(const CLI::App& app, const CLI::ParseError& pro
   return what;
 }
 
+ExitCode run_action(const Context& context) {
+  if (auto library = check_signature_library(); !library) return context.report(library.error());
+  const auto fast = check_fast_verification();
+  frequent_signers().set_libsodium_only(!fast);
+  if (!fast)
+    context.err << "warning: using libsodium only, because the fast signature check is faulty: "
+                << fast.error().message.text() << '\n';
+  set_passphrase_source(context.options.passphrase_file);
+  failover_list().reset(&context.err);
+  const absl::Cleanup detach_stream = [] { failover_list().reset(nullptr); };
+  const NodeConnection::Sharing connections;
+  try {
+    const CommandResult result = context.action ? context.action() : ExitCode::kUsage;
+    return result ? *result : context.report(result.error().error, result.error().code);
+  } catch (const TokenFailure& failure) {
+    return context.report(failure.error, ExitCode::kUsage);
+  } catch (const std::exception& problem) {
+    return context.report(Error{Reason::BAD_REQUEST, "", problem.what()}, ExitCode::kUsage);
+  }
+}
+
 }  // namespace
 
 ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::ostream& err) {
@@ -182,27 +204,12 @@ ExitCode run(const std::vector<std::string>& arguments, std::ostream& out, std::
       app.exit(problem, out, err);
       return ExitCode::kOk;
     }
-    return context.report(Error{Reason::BAD_REQUEST, "arguments", describe_usage_error(app, problem)},
-                          ExitCode::kUsage);
+    // The parser may have stopped before it stored the option.
+    if (std::ranges::count(arguments, "--json") > 0) context.options.json = true;
+    const Error error{Reason::BAD_REQUEST, "arguments", describe_usage_error(app, problem)};
+    return with_json_failure(context, [&] { return context.report(error); });
   }
-  if (auto library = check_signature_library(); !library) return context.report(library.error());
-  const auto fast = check_fast_verification();
-  frequent_signers().set_libsodium_only(!fast);
-  if (!fast)
-    err << "warning: using libsodium only, because the fast signature check is faulty: " << fast.error().message.text()
-        << '\n';
-  set_passphrase_source(context.options.passphrase_file);
-  failover_list().reset(&err);
-  const absl::Cleanup detach_stream = [] { failover_list().reset(nullptr); };
-  const NodeConnection::Sharing connections;
-  try {
-    const CommandResult result = context.action ? context.action() : ExitCode::kUsage;
-    return result ? *result : context.report(result.error().error, result.error().code);
-  } catch (const TokenFailure& failure) {
-    return context.report(failure.error, ExitCode::kUsage);
-  } catch (const std::exception& problem) {
-    return context.report(Error{Reason::BAD_REQUEST, "", problem.what()}, ExitCode::kUsage);
-  }
+  return with_json_failure(context, [&] { return run_action(context); });
 }
 
 }  // namespace kimberlite::cli

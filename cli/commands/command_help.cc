@@ -106,12 +106,16 @@ const CLI::App* command_named(const CLI::App& app, const std::string& words) {
   return command;
 }
 
+void print_help_text(const Context& context, const std::string& text) {
+  context.print(json::object{{"text", text}}, text);
+}
+
 void print_commands(const Context& context, const CLI::App& app) {
-  context.out << list_commands(app);
+  print_help_text(context, list_commands(app));
 }
 
 void print_global_options(const Context& context, const CLI::App& app) {
-  context.out << list_global_options(app);
+  print_help_text(context, list_global_options(app));
 }
 
 void print_exit_codes(const Context& context, const CLI::App& /*app*/) {
@@ -224,12 +228,12 @@ ExitCode print_help(const Context& context, const CLI::App& app, const std::stri
     topic->print(context, app);
   } else if (const CLI::App* command = command_named(app, name)) {
     const CLI::App& parent = *command->get_parent();
-    context.out << command->help(app.get_name() + (&parent == &app ? "" : " " + parent.get_name()));
+    print_help_text(context, command->help(app.get_name() + (&parent == &app ? "" : " " + parent.get_name())));
   } else if (const EventKind* event = event_kind_named(name)) {
     print_event_fields(context, *event);
   } else {
     // app.help() would print the help of the running subcommand, `help`, so format the top-level help directly.
-    context.out << app.get_formatter()->make_help(&app, app.get_name(), CLI::AppFormatMode::Normal);
+    print_help_text(context, app.get_formatter()->make_help(&app, app.get_name(), CLI::AppFormatMode::Normal));
   }
   return ExitCode::kOk;
 }

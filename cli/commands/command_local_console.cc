@@ -4,12 +4,14 @@
 #include <cstdint>
 #include <filesystem>
 #include <memory>
+#include <ostream>
 
 #include "cli/commands/commands.h"
 #include "cli/home/home.h"
 #include "cli/local_console/console_server.h"
 #include "cli/nodes/value_reader.h"
 #include "cli/terminal/context.h"
+#include "cli/terminal/json_output.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -35,8 +37,10 @@ CommandResult run_local_console(const Context& context, const LocalConsoleArgume
     TRY(load_keyring(context.options, genesis->chain_id));
     options.confidential_network = *genesis;
   }
-  const auto served = serve_local_console(options, keys, context.out);
-  return served ? ExitCode::kOk : context.report(served.error());
+  JsonMessages messages(context.out);
+  std::ostream json_log(&messages);
+  TRY(serve_local_console(options, keys, context.options.json ? json_log : context.out));
+  return ExitCode::kOk;
 }
 
 }  // namespace

@@ -304,9 +304,11 @@ void add_node_key_command(CLI::App& app, Context& context) {
       "Restart the node afterwards. If the command is interrupted, run it again.");
   context.on_run(*command, [&context, arguments]() -> CommandResult {
     TRY_ASSIGN(const auto backup, replace_node_key(context, *arguments));
-    context.out << "The new key is in " << arguments->file << ". A backup of the old key is in " << backup
-                << ".\nNext: restart the node with `systemctl restart kimberlited`. When the node votes with the new "
-                   "key, delete the\nbackup with `shred -u`.\n";
+    context.print(
+        {{"participant", arguments->party}, {"file", arguments->file}, {"backup", backup}},
+        "The new key is in " + arguments->file + ". A backup of the old key is in " + backup +
+            ".\nNext: restart the node with `systemctl restart kimberlited`. When the node votes with the new "
+            "key, delete the\nbackup with `shred -u`.\n");
     return ExitCode::kOk;
   });
 }

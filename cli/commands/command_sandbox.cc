@@ -223,7 +223,7 @@ CommandResult run_sandbox(const Context& context, const SandboxOptions& options,
 
 CommandResult run_load_sample(const Context& context, const RunCommand& run) {
   TRY_ASSIGN(const auto tour, load_sample(context, context.options.home, run));
-  context.out << tour;
+  context.print(json::object{{"text", tour}}, tour);
   return ExitCode::kOk;
 }
 

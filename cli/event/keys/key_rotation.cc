@@ -84,7 +84,8 @@ Result<std::uint64_t> submit_key_event(const Context& context, std::string_view 
   EventSubmission submission(context, std::move(config), std::move(genesis));
   TRY_ASSIGN(const auto verdict, submission.submit(*verb, arguments));
   if (!verdict.refusal) {
-    context.out << "accepted " << action << ": final in block " << verdict.height << '\n';
+    (context.options.json ? context.err : context.out)
+        << "accepted " << action << ": final in block " << verdict.height << '\n';
     return verdict.height;
   }
   const Reason reason = reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST);
@@ -128,11 +129,9 @@ Result<RotatedViewingKey> rotate_viewing_key(const Context& context, const Viewi
   TRY_ASSIGN(const auto key, find_or_create_viewing_key(file));
   TRY_ASSIGN(auto node_file, copy_to_node(context, node, names_node, file, key));
   if (!resumed) TRY(write_new_file(marker, ""));
-  std::uint64_t height = 0;
-  if (!is_registered) {
-    const Context quiet{context.options, context.options.json ? context.err : context.out, context.err, {}};
-    TRY_ASSIGN(height, submit_key_event(quiet, "key.viewing", to_hex(key.public_key()), party));
-  }
+  TRY_ASSIGN(const std::uint64_t height,
+             is_registered ? Result<std::uint64_t>(0)
+                           : submit_key_event(context, "key.viewing", to_hex(key.public_key()), party));
   std::filesystem::remove(marker, status);
   return RotatedViewingKey{serial, to_hex(key.public_key()), file, std::move(node_file), height};
 }
