@@ -19,6 +19,7 @@ constexpr DisplayName kDisplayNames[] = {
     {"", "receiving body", "receiving office"},
     {"", "recording body", "recording office"},
     {"", "reexported ct", "re-exported ct"},
+    {"check", "genuine", "number was issued"},
     {"check", "order", "instruction"},
     {"check", "text", "explanation"},
     {"check", "title", "result"},

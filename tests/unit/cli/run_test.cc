@@ -506,7 +506,7 @@ TEST_F(LogFilesTest, OnlyTextOutputUsesDisplayNames) {
   EXPECT_THAT(csv, HasSubstr("way,depth,"));
   EXPECT_THAT(csv, HasSubstr("this one,"));
   const Outcome check = run_with({"query", "check", "number=BW-0000001", "--tables", tables});
-  EXPECT_THAT(check.out, StartsWith("number   BW-0000001\ngenuine  yes\n"));
+  EXPECT_THAT(check.out, StartsWith("number             BW-0000001\nnumber was issued  yes\n"));
   EXPECT_THAT(check.err, HasSubstr("Concerns were not checked"));
   for (const char* table : {"check", "parcels"})
     for (const char* format : {"--csv", "--json"})
