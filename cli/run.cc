@@ -3,6 +3,7 @@
 
 #include <absl/cleanup/cleanup.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <exception>
@@ -12,6 +13,7 @@
 
 #include "cli/commands/command_overview.h"
 #include "cli/commands/commands.h"
+#include "cli/event/event_verbs.h"
 #include "cli/home/passphrase.h"
 #include "cli/home/token_key.h"
 #include "cli/monitor/command_monitor.h"
@@ -119,21 +121,42 @@ std::string missing_options(const CLI::App& command) {
   return absl::StrJoin(missing, ", ");
 }
 
-/// Returns the error message for an unknown option or subcommand, with the closest valid name as a suggestion.
-Explanation describe_unknown_word(const CLI::App& command, const std::string& word) {
+/// Returns the words that select `command`, such as "kimberlite keys new".
+std::string path_of(const CLI::App& command) {
+  return (command.get_parent() == nullptr ? "" : path_of(*command.get_parent()) + " ") + command.get_name();
+}
+
+/// Returns the commands that `word` may mean in `group`, or "". The best guess is the command of the event with that
+/// name, then a similar name in the group, and then the same name in any group.
+std::string guess_command(const CLI::App& app, const CLI::App& group, const std::string& word) {
+  const std::string event = absl::StrReplaceAll(&group == &app ? word : group.get_name() + "." + word, {{"-", "_"}});
+  for (const EventVerb& verb : event_verbs())
+    if (verb.event->name == event) return "`kimberlite " + verb.command() + "`";
+  std::set<std::string> names;
+  for (const CLI::App* each : group.get_subcommands(is_in_help)) names.insert(each->get_name());
+  if (std::string similar = nearest_name(word, names); !similar.empty()) return similar;
+  std::vector<std::string> elsewhere;
+  for (const CLI::App* top : app.get_subcommands(is_in_help)) {
+    if (top->check_name(word)) elsewhere.push_back("`" + path_of(*top) + "`");
+    for (const CLI::App* each : top->get_subcommands(is_in_help)) {
+      if (!each->check_name(word)) continue;
+      elsewhere.push_back("`" + path_of(*each) + "`");
+      if (!nearest_name(group.get_name(), {top->get_name()}).empty()) return elsewhere.back();
+    }
+  }
+  return absl::StrJoin(elsewhere, " or ");
+}
+
+/// Returns the error message for an unknown option or subcommand, with a suggestion if there is one.
+Explanation describe_unknown_word(const CLI::App& app, const CLI::App& command, const std::string& word) {
   const bool is_option = word.starts_with('-');
   const std::string typed = is_option ? word.substr(0, word.find('=')) : word;
-  std::set<std::string> names;
-  if (is_option) {
-    for (const CLI::App* at = &command; at != nullptr; at = at->get_parent())
-      for (const CLI::Option* option : at->get_options())
-        if (option->nonpositional()) names.insert(option->get_name());
-  } else {
-    for (const CLI::App* each : command.get_subcommands([](const CLI::App* one) { return !one->get_group().empty(); }))
-      names.insert(each->get_name());
-  }
-  if (is_option && names.contains(typed)) return "the option " + typed + " must come after the command";
-  const std::string meant = nearest_name(typed, names);
+  std::set<std::string> options;
+  for (const CLI::App* at = &command; at != nullptr; at = at->get_parent())
+    for (const CLI::Option* option : at->get_options())
+      if (option->nonpositional()) options.insert(option->get_name());
+  if (is_option && options.contains(typed)) return "the option " + typed + " must come after the command";
+  const std::string meant = is_option ? nearest_name(typed, options) : guess_command(app, command, typed);
   return {std::string("unknown ") + (is_option ? "option" : "command") + " \"" + typed + "\"",
           meant.empty() ? Remedy() : "Did you mean " + meant + "?"};
 }
@@ -150,16 +173,14 @@ Explanation describe_usage_error(const CLI::App& app, const CLI::ParseError& pro
     const CLI::Option* number = command.get_option_no_throw("NUMBER");
     const bool is_mistaken = !unknown.front().starts_with('-') && number != nullptr && number->count() > 0 &&
                              !number->results().front().contains('-');
-    what = describe_unknown_word(command, is_mistaken ? number->results().front() : unknown.front());
+    what = describe_unknown_word(app, command, is_mistaken ? number->results().front() : unknown.front());
   } else if (const std::string missing = missing_options(command);
              dynamic_cast<const CLI::RequiredError*>(&problem) != nullptr && !missing.empty()) {
     what = missing + (missing.find(',') == std::string::npos ? " is required" : " are required");
   } else if (no_command && dynamic_cast<const CLI::RequiredError*>(&problem) != nullptr) {
     what = "a command is required";
   }
-  std::string names;
-  for (const CLI::App* at = &command; at != &app; at = at->get_parent()) names.insert(0, " " + at->get_name());
-  what.add_remedy("See `kimberlite" + names + " --help`.");
+  what.add_remedy("See `" + path_of(command) + " --help`.");
   return what;
 }
 

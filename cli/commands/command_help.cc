@@ -24,6 +24,7 @@
 #include "proto/base/reason.h"
 #include "proto/messages/schema.h"
 #include "proto/rules_features.h"
+#include "proto/text/help_format.h"
 #include "proto/text/message_json.h"
 #include "proto/text/schema_json.h"
 
@@ -96,10 +97,10 @@ constexpr std::string_view kImportExample =
     "NDJSON:  {\"action\":\"cert.ship\",\"actor\":\"BW\",\"number\":\"BW-0002601\",\"seals\":[\"S1\",\"S2\"]}\n";
 
 /// Returns the subcommand that `words` names, such as "review team", or null if there is none. Accepts aliases.
-const CLI::App* command_named(const CLI::App& app, const std::string& words) {
-  const CLI::App* command = &app;
+CLI::App* command_named(CLI::App& app, const std::string& words) {
+  CLI::App* command = &app;
   for (const std::string& word : std::vector<std::string>(absl::StrSplit(words, ' '))) {
-    const auto found = command->get_subcommands([&word](const CLI::App* one) { return one->check_name(word); });
+    const auto found = command->get_subcommands([&word](CLI::App* one) { return one->check_name(word); });
     if (found.empty()) return nullptr;
     command = found.front();
   }
@@ -110,36 +111,36 @@ void print_help_text(const Context& context, const std::string& text) {
   context.print(json::object{{"text", text}}, text);
 }
 
-void print_commands(const Context& context, const CLI::App& app) {
+void print_commands(const Context& context, CLI::App& app) {
   print_help_text(context, list_commands(app));
 }
 
-void print_global_options(const Context& context, const CLI::App& app) {
+void print_global_options(const Context& context, CLI::App& app) {
   print_help_text(context, list_global_options(app));
 }
 
-void print_exit_codes(const Context& context, const CLI::App& /*app*/) {
+void print_exit_codes(const Context& context, CLI::App& /*app*/) {
   json::array list;
   for (const auto& row : kExitCodes)
     list.push_back(json::object{{"code", static_cast<int>(row.code)}, {"name", row.name}, {"meaning", row.meaning}});
   context.print_table(list, {{">code", "code"}, {"name", "name"}, {"meaning", "meaning"}});
 }
 
-void print_reasons(const Context& context, const CLI::App& /*app*/) {
+void print_reasons(const Context& context, CLI::App& /*app*/) {
   json::array list;
   for (const Reason reason : kReasonNames)
     list.push_back(json::object{{"reason", reason_name(reason)}, {"remedy", reason_remedy(reason)}});
   context.print_table(list, {{"reason", "reason"}, {"what to do", "remedy"}});
 }
 
-void print_monitor_metrics(const Context& context, const CLI::App& /*app*/) {
+void print_monitor_metrics(const Context& context, CLI::App& /*app*/) {
   json::array list;
   for (const auto& [name, labels, help] : monitor_metrics())
     list.push_back(json::object{{"name", name}, {"label", labels}, {"meaning", help}});
   context.print_table(list, {{"metric of `kimberlite monitor`", "name"}, {"labels", "label"}, {"meaning", "meaning"}});
 }
 
-void print_events(const Context& context, const CLI::App& /*app*/) {
+void print_events(const Context& context, CLI::App& /*app*/) {
   json::array list;
   for (const EventKind& event : event_kinds()) {
     const auto verb = std::ranges::find(event_verbs(), &event, &EventVerb::event);
@@ -156,7 +157,7 @@ void print_events(const Context& context, const CLI::App& /*app*/) {
       list, {{"event", "event"}, {">rules version", "since_rules"}, {"signed by", "signers"}, {"description", "help"}});
 }
 
-void print_certificate_states(const Context& context, const CLI::App& /*app*/) {
+void print_certificate_states(const Context& context, CLI::App& /*app*/) {
   json::array list;
   const auto& states = *v1::CertificateState_descriptor();
   for (int index = 1; index < states.value_count(); ++index) {
@@ -169,7 +170,7 @@ void print_certificate_states(const Context& context, const CLI::App& /*app*/) {
                       {{"state", "state"}, {"verdict", "verdict"}, {"instruction to the officer", "instruction"}});
 }
 
-void print_import_columns(const Context& context, const CLI::App& /*app*/) {
+void print_import_columns(const Context& context, CLI::App& /*app*/) {
   json::array list;
   for (const auto& [name, meaning] : kImportColumns)
     list.push_back(json::object{{"column", name}, {"meaning", meaning}});
@@ -189,12 +190,56 @@ void collect_aliases(const CLI::App& command, const std::string& path,
   }
 }
 
-void print_aliases(const Context& context, const CLI::App& app) {
+void print_aliases(const Context& context, CLI::App& app) {
   std::set<std::pair<std::string, std::string>> aliases;
   collect_aliases(app, app.get_name() + " ", aliases);
   json::array list;
   for (const auto& [alias, name] : aliases) list.push_back(json::object{{"alias", alias}, {"name", name}});
   context.print_table(list, {{"alias", "alias"}, {"standard name", "name"}});
+}
+
+/// A command, or some of its options, that still works but has a successor.
+struct Superseded {
+  const char* command;
+  const char* options;  ///< separated by spaces; empty for the whole command
+  const char* successor;
+};
+
+constexpr std::array kSuperseded{
+    Superseded{"cert record", "", "record"},
+    Superseded{"cert amend-record", "", "correct certificate"},
+    Superseded{"cert void-record", "", "correct cancel"},
+    Superseded{"receipt withdraw", "", "correct undo"},
+    Superseded{"record", "--replaces", "correct certificate"},
+    Superseded{"correct", "--carats --usd --hs --cause --yes --dry-run --save --with-proof", "correct certificate"},
+};
+
+/// An event's command has no options unless the command line needs them.
+std::vector<CLI::Option*> superseded_options(CLI::App& command, const Superseded& old) {
+  const std::set<std::string> names = absl::StrSplit(old.options, ' ');
+  return command.get_options([&names](CLI::Option* option) { return names.contains(option->get_name()); });
+}
+
+void hide_superseded(CLI::App& app) {
+  for (const Superseded& old : kSuperseded) {
+    CLI::App& command = *command_named(app, old.command);
+    if (*old.options == '\0') command.group(kSupersededGroup);
+    for (CLI::Option* option : superseded_options(command, old)) option->group(kSupersededGroup);
+  }
+}
+
+void print_superseded(const Context& context, CLI::App& app) {
+  json::array list;
+  for (const Superseded& old : kSuperseded) {
+    std::string help;
+    for (const CLI::Option* option : superseded_options(*command_named(app, old.command), old))
+      help += HelpFormat().make_option(option, false);
+    list.push_back(
+        json::object{{"command", old.command}, {"successor", old.successor}, {"options", old.options}, {"help", help}});
+  }
+  context.print_table(
+      list,
+      {{"command", "command"}, {"successor under rules version 5", "successor"}, {"only these options", "options"}});
 }
 
 void print_event_fields(const Context& context, const EventKind& event) {
@@ -211,7 +256,7 @@ void print_event_fields(const Context& context, const EventKind& event) {
 
 struct HelpTopic {
   std::string_view name;
-  void (*print)(const Context& context, const CLI::App& app);
+  void (*print)(const Context& context, CLI::App& app);
 };
 
 constexpr std::array kHelpTopics{
@@ -219,11 +264,11 @@ constexpr std::array kHelpTopics{
     HelpTopic{"exit-codes", print_exit_codes},   HelpTopic{"reasons", print_reasons},
     HelpTopic{"events", print_events},           HelpTopic{"states", print_certificate_states},
     HelpTopic{"import", print_import_columns},   HelpTopic{"aliases", print_aliases},
-    HelpTopic{"metrics", print_monitor_metrics},
+    HelpTopic{"metrics", print_monitor_metrics}, HelpTopic{"superseded", print_superseded},
 };
 
 /// Prints the help for a topic, a command or an event. Prints the overview if `name` is empty.
-ExitCode print_help(const Context& context, const CLI::App& app, const std::string& name) {
+ExitCode print_help(const Context& context, CLI::App& app, const std::string& name) {
   if (const auto topic = std::ranges::find(kHelpTopics, name, &HelpTopic::name); topic != kHelpTopics.end()) {
     topic->print(context, app);
   } else if (const CLI::App* command = command_named(app, name)) {
@@ -241,6 +286,7 @@ ExitCode print_help(const Context& context, const CLI::App& app, const std::stri
 }  // namespace
 
 void add_help_commands(CLI::App& app, Context& context) {
+  hide_superseded(app);
   auto* completion = app.add_subcommand("completion", "Print a script that completes commands in your shell");
   completion->footer("To enable completion in bash, run: source <(kimberlite completion bash)");
   const auto shell = std::make_shared<std::string>();

@@ -74,7 +74,7 @@ void add_check_command(CLI::App& app, Context& context);
 void add_audit_commands(CLI::App& app, Context& context);
 /// Adds `import`.
 void add_import_command(CLI::App& app, Context& context);
-/// Adds `completion` and `help`.
+/// Adds `completion` and `help`, and removes the superseded commands from the help. Call it last.
 void add_help_commands(CLI::App& app, Context& context);
 
 }  // namespace kimberlite::cli

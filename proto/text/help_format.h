@@ -9,10 +9,13 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace kimberlite {
 
 inline constexpr std::size_t kHelpColumns = 80;
+/// The group of commands and options that the help omits, but that a shell still completes.
+inline constexpr const char* kSupersededGroup = "Superseded";
 
 /// Wraps `text`, which starts at `column`, and indents the continuation lines by `indent`. A line can break after any
 /// character of `breaks`.
@@ -49,7 +52,11 @@ inline std::string format_help_entry(std::string_view name, std::string_view des
   return text + wrap_help(description, kDescriptionColumn, kDescriptionColumn) + "\n";
 }
 
-/// Wraps help at kHelpColumns, and hides aliases and commands with an empty group. An option's aliases are its long
+inline bool is_in_help(const CLI::App* command) {
+  return !command->get_group().empty() && command->get_group() != kSupersededGroup;
+}
+
+/// Wraps help at kHelpColumns, and omits aliases and hidden commands. An option's aliases are its long
 /// names after the first.
 class HelpFormat : public CLI::Formatter {
  public:
@@ -68,6 +75,11 @@ class HelpFormat : public CLI::Formatter {
     return wrap_help(command->get_description() + "\n", 0, 0);
   }
 
+  std::string make_group(std::string group, bool is_positional,
+                         std::vector<const CLI::Option*> options) const override {
+    return group == kSupersededGroup ? "" : Formatter::make_group(std::move(group), is_positional, std::move(options));
+  }
+
   std::string make_option(const CLI::Option* option, bool is_positional) const override {
     return format_help_entry(is_positional ? option->get_name(true) : option_syntax(*option), describe(*option));
   }
@@ -75,7 +87,7 @@ class HelpFormat : public CLI::Formatter {
   std::string make_subcommands(const CLI::App* command, CLI::AppFormatMode /*mode*/) const override {
     std::string text;
     for (const CLI::App* each : command->get_subcommands({}))
-      if (!each->get_group().empty()) text += format_help_entry(each->get_name(), each->get_description());
+      if (is_in_help(each)) text += format_help_entry(each->get_name(), each->get_description());
     return text.empty() ? "" : "\nCommands:\n" + text;
   }
 

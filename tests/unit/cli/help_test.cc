@@ -73,6 +73,31 @@ TEST(Help, ReleasedCommandNamesAreHiddenAliases) {
     EXPECT_THAT(lists, testing::Not(testing::HasSubstr("\n  " + alias + " ")));
 }
 
+TEST(Help, AWrongGuessSuggestsTheCommand) {
+  for (const auto& [guess, command] :
+       std::vector<std::pair<std::string, std::string>>{{"cert issue BW-0000001 --carats 1", "issue"},
+                                                        {"receipt confirm", "confirm"},
+                                                        {"cert.ship", "ship"},
+                                                        {"cert show BW-0000001", "show"},
+                                                        {"key new", "keys new"},
+                                                        {"keys revoke", "key revoke"},
+                                                        {"undo", "correct undo"}})
+    EXPECT_THAT(printed_by(guess), testing::HasSubstr("Did you mean `kimberlite " + command + "`")) << guess;
+}
+
+TEST(Help, SupersededCommandsAreListedOnlyOnRequest) {
+  for (const auto& [parent, name] : std::vector<std::pair<std::string, std::string>>{{"cert", "record"},
+                                                                                     {"cert", "amend-record"},
+                                                                                     {"cert", "void-record"},
+                                                                                     {"receipt", "withdraw"},
+                                                                                     {"record", "--replaces"},
+                                                                                     {"correct", "--carats"}}) {
+    EXPECT_THAT(printed_by(parent + " --help"), testing::Not(testing::HasSubstr("\n  " + name + " ")));
+    EXPECT_THAT(printed_by("help superseded"), testing::ContainsRegex("\n" + parent + " [^\n]*" + name));
+    EXPECT_THAT(printed_by(parent + " " + name), testing::ContainsRegex("required|" + name + " needs a value"));
+  }
+}
+
 TEST(Help, ReleasedOptionNamesAreHiddenAliases) {
   struct Renamed {
     std::string command;
