@@ -193,12 +193,12 @@ void check_acknowledgement(const StateReader& state, TimeMs now, const v1::Certi
 }
 
 void check_supplement(const StateReader& state, TimeMs now, const v1::CertificateRecord& certificate,
-                      const Received& late, std::vector<EventWarning>& warnings) {
+                      const Received& late, std::vector<EventWarning>& warnings, bool asks_value = false) {
   const bool knows_value = late.value_cents != 0 && certificate.received_value_cents() != 0;
   const Received total{late.weight_centicarats + certificate.received_centicarats(),
                        knows_value ? late.value_cents + certificate.received_value_cents() : 0,
                        late.parcels + certificate.received_parcels()};
-  compare_shipment(state, now, certificate, total, warnings, true);
+  compare_shipment(state, now, certificate, total, warnings, asks_value);
   warn_of_unopened(certificate, late.value_cents, warnings);
 }
 
@@ -373,7 +373,7 @@ void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event&
       if (certificate->state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT &&
           std::ranges::count(certificate->supplements(), late.id()) == 0)
         warn_of_excess_value(state, *certificate, late.value_cents(), warnings);
-      check_supplement(state, now, *certificate, received_in(late), warnings);
+      check_supplement(state, now, *certificate, received_in(late), warnings, true);
     }
   if (v1::ReceiptRecordPrinted receipt; event.other().UnpackTo(&receipt))
     if (const auto certificate = certificate_of(receipt)) {
