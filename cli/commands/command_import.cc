@@ -1,9 +1,12 @@
 // The command `import`, which submits the events in a file. An interrupted import can be run again.
+#include <absl/strings/str_join.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -11,7 +14,7 @@
 #include "cli/commands/import_run.h"
 #include "cli/event/confirmation.h"
 #include "cli/home/files.h"
-#include "cli/import/importer.h"
+#include "cli/import/import_options.h"
 #include "cli/import/line_completion.h"
 #include "cli/import/office_records.h"
 #include "cli/import/register_layouts.h"
@@ -19,6 +22,7 @@
 #include "cli/nodes/any_node.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
+#include "node/prepare/consequences.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
@@ -48,12 +52,12 @@ Result<void> parse_line_range(const std::string& text, ImportOptions& options) {
 
 /// Returns the error for a value of --despite, or "" if it is the code of a concern.
 std::string check_concern_code(const std::string& code) {
-  if (facts::concern_kind(code) != nullptr || std::ranges::count(kStoppingWarnings, code) > 0) return "";
-  std::string codes;
-  for (const facts::ConcernKind& kind : facts::concern_kinds()) codes.append(kind.code).append(", ");
-  for (const std::string_view name : kStoppingWarnings)
-    codes.append(name).append(name == kStoppingWarnings.back() ? "" : ", ");
-  return "\"" + printable(code) + "\" is not the code of a concern. Use the code that the stopped row names: " + codes;
+  std::set<std::string> codes;
+  for (const facts::ConcernKind& kind : facts::concern_kinds()) codes.emplace(kind.code);
+  for (const std::string_view name : prepare::stopping_findings()) codes.emplace(name);
+  if (codes.contains(code)) return "";
+  return "\"" + printable(code) +
+         "\" is not the code of a concern. Use the code that the stopped row names: " + absl::StrJoin(codes, ", ");
 }
 
 registers::ReadingOptions reading_options(const Context& context, const ImportArguments& arguments,
@@ -132,9 +136,9 @@ Result<void> show_reading(const Context& context, const ImportArguments& argumen
               "command again.");
 }
 
-ExitCode import_file(const Context& context, ImportArguments& arguments) {
+CommandResult import_file(const Context& context, ImportArguments& arguments) {
   if (arguments.template_only) return write_template(context, arguments.file);
-  if (auto lines = parse_line_range(arguments.lines, arguments.options); !lines) return context.report(lines.error());
+  TRY(parse_line_range(arguments.lines, arguments.options));
   std::error_code status;
   if (!arguments.failed.empty() && std::filesystem::exists(arguments.failed, status)) {
     return context.report(Error{Reason::BAD_REQUEST, arguments.failed, "this file already exists",
@@ -223,7 +227,8 @@ void add_import_command(CLI::App& app, Context& context) {
       "time that you "
       "import such a sheet, the command proposes a meaning for each column, and saves that layout in imports/ in the "
       "home folder. It asks about any column, note or sheet that it would not import, and you answer in that "
-      "file.\nA line is left out if a concern says to stop its goods, unless --despite names that concern. Such lines "
+      "file.\nA line is left out if it would release goods that are stopped or on hold, unless --despite names that "
+      "concern. Such lines "
       "and the lines that fail are listed, and the exit code is 6. You "
       "can safely run the import again, even after correcting or renaming the file: it retries the failed lines and "
       "skips events that are already on the ledger. The signed events and their results are recorded in imports/.\nIf "
@@ -236,8 +241,7 @@ void add_import_command(CLI::App& app, Context& context) {
       "not in the home folder, so that several parties can share one file.\nIf the network has confidential values, "
       "each price is encrypted before its event is signed. The unpublished texts of a review are saved in "
       "imports/reviews/, and only their digests are submitted.");
-  command->callback(
-      [&context, arguments] { context.action = [&context, arguments] { return import_file(context, *arguments); }; });
+  context.on_run(*command, [&context, arguments] { return import_file(context, *arguments); });
 }
 
 }  // namespace kimberlite::cli

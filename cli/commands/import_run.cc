@@ -1,5 +1,7 @@
 #include "cli/commands/import_run.h"
 
+#include <absl/strings/str_join.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <filesystem>
@@ -24,15 +26,14 @@
 #include "cli/import/office_records.h"
 #include "cli/import/register_layouts.h"
 #include "cli/import/review/review_text.h"
+#include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/proven_records.h"
-#include "cli/nodes/record_pages.h"
 #include "cli/nodes/trader_messages.h"
 #include "cli/nodes/value_reader.h"
 #include "cli/signing/dry_run_ledger.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
-#include "node/ledger/genesis_state.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/registers/assigned_ids.h"
 #include "node/registers/failed_rows.h"
@@ -46,26 +47,9 @@ namespace {
 /// A preview checks this many lines, so that it takes no noticeable time even for a huge file.
 constexpr std::size_t kPreviewedLinesMax = 250;
 
-/// Returns the names in quotes, separated by commas: "a", "b".
-template <typename Names>
-std::string quoted_list(const Names& names) {
-  std::string list;
-  for (const std::string& name : names) list += (list.empty() ? "\"" : ", \"") + name + "\"";
-  return list;
-}
-
-/// Prints how many events were already imported from earlier versions of the file.
-void print_carried_over(const Context& context, const CarriedOver& carried_over) {
-  context.err << "An earlier version of this file was imported as " << quoted_list(carried_over.files)
-              << ". Events skipped because they are already on the ledger: " << format_count(carried_over.events)
-              << ".\n";
-}
-
 std::uint64_t selected_lines(const ImportFile& file, const ImportOptions& options) {
   return static_cast<std::uint64_t>(
-      std::count_if(file.lines.begin(), file.lines.end(), [&](const registers::ImportLine& line) {
-        return line.number >= options.first_line && line.number <= options.last_line;
-      }));
+      std::ranges::count_if(file.lines, [&](const auto& line) { return options.selects(line.number); }));
 }
 
 std::filesystem::path keys_folder(const Context& context) {
@@ -92,7 +76,10 @@ Result<ImportJournal> open_journal(const Context& context, const ImportArguments
   }
   TRY_ASSIGN(const auto before,
              carry_over_accepted(*journal, file, arguments.options.default_actor, genesis.chain_id, reviews));
-  if (before.events > 0) print_carried_over(context, before);
+  if (before.events > 0)
+    context.err << "An earlier version of this file was imported as \"" << absl::StrJoin(before.files, "\", \"")
+                << "\". Events skipped because they are already on the ledger: " << format_count(before.events)
+                << ".\n";
   return journal;
 }
 
@@ -146,18 +133,13 @@ Result<ImportCheck> check_without_ledger(const Context& context, const ImportArg
   context.err << "Checking only the format of the lines, because they cannot be checked against the ledger: " << why
               << '\n';
   Wallet wallet(keys_folder(context));
-  std::optional<SignerChoice> choice;
-  if (genesis) choice.emplace(wallet, *genesis);
+  std::optional<Signers> signers;
+  if (genesis) signers.emplace(wallet, *genesis, nullptr);
   registers::assign_ids(prepared.file, arguments.options.default_actor, kFirstRulesVersion);
-  ImportCheck checked = check_lines_offline(prepared.file, arguments.options, choice ? &*choice : nullptr);
+  ImportCheck checked = check_lines_offline(prepared.file, arguments.options, signers ? &*signers : nullptr);
   TRY(check_no_pin_rejected());
   return checked;
 }
-
-struct ImportOutcome {
-  ImportReport report;
-  std::optional<Error> stopped_by;
-};
 
 /// Returns `options` with two callbacks that print to standard error:
 /// - When the import fills a ledger record's digest into an event, the first prints that record, so that the user sees
@@ -174,10 +156,11 @@ ImportOptions with_notices(ImportOptions options, const Context& context, const 
       print_referenced_record(record, context.err);
     }
   };
-  options.on_validator_change = [&context, &config](std::uint64_t line, const ValidatorChange& change) {
+  options.on_validator_change = [&context, &config](std::uint64_t line, const prepare::ValidatorChange& change) {
     const auto status = call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); });
-    if (const auto warning = status ? quorum_warning(change, *status) : std::nullopt)
-      context.err << "warning: line " << line << ": " << *warning << '\n';
+    if (!status) return;
+    if (const auto warning = prepare::quorum_warning(change, {status->away().begin(), status->away().end()}))
+      context.err << "warning: line " << line << ": " << printable(warning->text) << '\n';
   };
   return options;
 }
@@ -198,14 +181,7 @@ Result<void> add_confidential_options(ImportOptions& options, const Context& con
     for (const v1::CertificateRecord& certificate : certificates) values->prefetch_seeds(certificate);
     for (const v1::CertificateRecord& certificate : certificates) values->fetch_seeds(certificate);
   };
-  const RemoteState::Fetch prove = [&context, &config,
-                                    &genesis](const std::string& key) -> Result<std::optional<std::string>> {
-    auto record = fetch_proven_record(config, genesis, context.timeout_ms(), key);
-    if (record) return std::move(record->value);
-    if (!is_before_first_block(config, context.timeout_ms())) return std::unexpected(record.error());
-    const StateChanges records = ledger::genesis_state(genesis);
-    return records.contains(key) ? std::optional(records.at(key)) : std::nullopt;
-  };
+  const RemoteState::Fetch prove = proven_records(config, genesis, context.timeout_ms());
   options.confidential = {open, fetch_seeds, is_dry_run ? nullptr : prove, context.options.home, !is_dry_run};
   options.on_failed_follow_up = [&context](const PartyEvent& failed, const std::string& cause) {
     context.err << "warning: the import could not add the event " << event_name(failed.event) << " for " << failed.party
@@ -229,12 +205,12 @@ void print_documents_notice(const Context& context, const ImportFile& file) {
 }
 
 /// Imports the file through `backend`, which is either the real ledger or a dry run.
-ImportOutcome run_import(const Context& context, const ImportArguments& arguments, ImportFile& file,
-                         const GenesisDocument& genesis, LedgerBackend& backend, const ClientConfig& config,
-                         ImportJournal& journal, TimeMs ledger_time) {
+ImportReport run_import(const Context& context, const ImportArguments& arguments, ImportFile& file,
+                        const GenesisDocument& genesis, LedgerBackend& backend, const ClientConfig& config,
+                        ImportJournal& journal, const v1::GetStatusResponse& status) {
   Wallet wallet(keys_folder(context));
   const auto admitted = generate_admission_keys(file, arguments.options, wallet, !arguments.check_only);
-  if (!admitted) return {{}, admitted.error()};
+  if (!admitted) return {.stopped_by = admitted.error()};
   if (*admitted > 0 && !arguments.check_only)
     context.err << "New participants in this file whose keys are now in the home folder: " << *admitted << '\n';
   ImportOptions options = with_notices(arguments.options, context, config);
@@ -243,36 +219,31 @@ ImportOutcome run_import(const Context& context, const ImportArguments& argument
   };
   if (has_confidential_values(genesis)) {
     if (auto added = add_confidential_options(options, context, config, genesis, arguments.check_only); !added)
-      return {{}, added.error()};
+      return {.stopped_by = added.error()};
     print_dropped_prices(context, file, options);
   }
   print_documents_notice(context, file);
-  std::uint64_t allocated = 0;
-  options.on_allocated = [&allocated] { ++allocated; };
   if (!arguments.check_only)
-    options.confirm_stock_warning = [&](const LineResult& row, const prepare::EventWarning& warning) {
+    options.ask = [&](const LineResult& row, const prepare::EventWarning& warning) {
       context.err << "warning: before sending line " << row.line << " (" << printable(row.subject)
                   << "): " << printable(warning.text) << '\n';
       return context.options.json || arguments.file == kStandardInput || !can_ask(context) || confirm_sending(context);
     };
-  const prepare::TableLookup lookup = make_table_lookup(config);
-  options.tables = lookup;
-  options.stock = make_table_lookup(config, context.timeout_ms());
-  options.list_records = record_lister(config, context.timeout_ms());
-  Importer importer(genesis, wallet, backend, make_usual_figures_lookup(lookup), journal, ledger_time,
-                    std::move(options));
+  options.lookups = make_lookups(config, context.timeout_ms(), status.final_height());
   ImportReport report = [&] {
     ImportProgress progress(context, selected_lines(file, arguments.options), arguments.check_only);
-    return importer.run(file, [&](std::uint64_t done) { progress.update(done); });
+    return import_lines({genesis, wallet, backend, journal, TimeMs{status.ledger_time_ms()}, std::move(options)}, file,
+                        [&](std::uint64_t done) { progress.update(done); });
   }();
-  if (allocated > 0)
-    context.err << "Rows without sources: " << format_count(allocated)
+  for (const std::string& notice : report.notices) context.err << printable(notice) << '\n';
+  if (report.allocated > 0)
+    context.err << "Rows without sources: " << format_count(report.allocated)
                 << ". They take the oldest lots of their origins, and are marked as allocated, not tracked.\n";
   if (report.confidential && report.confidential->hidden_texts > 0 && !arguments.check_only)
     context.err << "The texts of reviews stay off the ledger until their report is published. They are saved in "
                 << imported_reviews_folder(context.options.home).string()
                 << ", where a row of review.publish finds them. Keep those files.\n";
-  return {std::move(report), importer.stopped_by()};
+  return report;
 }
 
 Result<ImportCheck> run_check(const Context& context, ImportArguments arguments, LoadedImport& prepared) {
@@ -297,11 +268,9 @@ Result<ImportCheck> run_check(const Context& context, ImportArguments arguments,
   NodeClient node(*responding_node, context.timeout_ms());
   DryRunLedger dry_run(node, *genesis, *status);
   arguments.options.pace = 0;
-  arguments.options.height = status->final_height();
-  ImportOutcome outcome = run_import(context, arguments, prepared.file, *genesis, dry_run, *config, *journal,
-                                     TimeMs{status->ledger_time_ms()});
+  ImportReport outcome = run_import(context, arguments, prepared.file, *genesis, dry_run, *config, *journal, *status);
   if (outcome.stopped_by) return std::unexpected(*outcome.stopped_by);
-  return summarize_dry_run(std::move(outcome.report));
+  return summarize_dry_run(std::move(outcome));
 }
 
 }  // namespace
@@ -323,7 +292,7 @@ void preview_import(const Context& context, const ImportArguments& arguments, co
   LoadedImport sample{.file = {.digest = prepared.file.digest}, .status_error = prepared.status_error};
   std::uint64_t first_unchecked = 0;
   for (const registers::ImportLine& line : prepared.file.lines) {
-    if (line.number < arguments.options.first_line || line.number > arguments.options.last_line) continue;
+    if (!arguments.options.selects(line.number)) continue;
     if (sample.file.lines.size() == kPreviewedLinesMax) {
       first_unchecked = line.number;
       break;
@@ -349,39 +318,33 @@ void preview_import(const Context& context, const ImportArguments& arguments, co
   check->print(context.err);
 }
 
-ExitCode send_import(const Context& context, const ImportArguments& arguments, LoadedImport& prepared) {
-  const auto config = load_client_config(context.options);
-  if (!config) return context.report(config.error());
-  const auto genesis = load_home_genesis(context.options);
-  if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  complete_lines(prepared.file, *genesis, arguments.options.default_actor, context.options.home);
-  auto journal = open_journal(context, arguments, prepared.file, *genesis);
-  if (!journal) return context.report(journal.error());
-  const auto status = status_for(context, *config, prepared);
-  if (!status) return context.report(status.error());
-  registers::assign_ids(prepared.file, arguments.options.default_actor, status->rules(),
-                        has_confidential_values(*genesis));
-  Submitter submitter(*config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err);
+CommandResult send_import(const Context& context, const ImportArguments& arguments, LoadedImport& prepared) {
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
+  TRY_ASSIGN(const auto genesis, as_usage_error(load_home_genesis(context.options)));
+  complete_lines(prepared.file, genesis, arguments.options.default_actor, context.options.home);
+  TRY_ASSIGN(auto journal, open_journal(context, arguments, prepared.file, genesis));
+  TRY_ASSIGN(const auto status, status_for(context, config, prepared));
+  registers::assign_ids(prepared.file, arguments.options.default_actor, status.rules(),
+                        has_confidential_values(genesis));
+  Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err);
   ImportedNames names;
   ImportArguments sending = arguments;
-  sending.options.height = status->final_height();
   sending.options.on_certificate_known = [&names](const registers::ImportLine& line, const std::string& party) {
     names.add(line, party);
   };
-  const ImportOutcome outcome = run_import(context, sending, prepared.file, *genesis, submitter, *config, *journal,
-                                           TimeMs{status->ledger_time_ms()});
+  const ImportReport outcome = run_import(context, sending, prepared.file, genesis, submitter, config, journal, status);
   const NamesReport stored = names.store(context.options, prepared.file);
   if (context.options.json) {
-    boost::json::object report = outcome.report.to_json();
+    boost::json::object report = outcome.to_json();
     stored.add_to(report);
     context.out << report << '\n';
   } else {
-    outcome.report.print(context.out);
+    outcome.print(context.out);
     stored.print(context.out);
   }
-  const ExitCode saved = save_failed(context, arguments, prepared, outcome.report.differing);
+  const ExitCode saved = save_failed(context, arguments, prepared, outcome.differing);
   if (outcome.stopped_by) context.report(*outcome.stopped_by);
-  const ExitCode code = outcome.report.exit_code(outcome.stopped_by);
+  const ExitCode code = outcome.exit_code();
   if (code != ExitCode::kOk) return code;
   return stored.has_failures() ? ExitCode::kVerdictsDiffer : saved;
 }

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "cli/import/import_file.h"
-#include "cli/import/importer.h"
+#include "cli/import/import_options.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/exit_code.h"
 #include "node/registers/reading_options.h"
@@ -41,6 +41,6 @@ ExitCode check_import(const Context& context, const ImportArguments& arguments, 
 void preview_import(const Context& context, const ImportArguments& arguments, const LoadedImport& prepared);
 /// Submits the lines, stores the companies' names in the office's records, and prints the report. Consumes the file's
 /// events.
-ExitCode send_import(const Context& context, const ImportArguments& arguments, LoadedImport& prepared);
+CommandResult send_import(const Context& context, const ImportArguments& arguments, LoadedImport& prepared);
 
 }  // namespace kimberlite::cli

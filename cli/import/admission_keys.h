@@ -8,7 +8,7 @@
 
 #include "cli/home/wallet.h"
 #include "cli/import/import_file.h"
-#include "cli/import/importer.h"
+#include "cli/import/import_options.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {

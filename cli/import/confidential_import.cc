@@ -8,6 +8,7 @@
 
 #include "cli/home/viewing_keys.h"
 #include "cli/import/admission_keys.h"
+#include "cli/import/expectation.h"
 #include "cli/signing/cached_ledger.h"
 #include "cli/signing/records_concerned.h"
 #include "kimberlite/v1/envelope.pb.h"
@@ -51,7 +52,7 @@ std::map<std::string, std::uint64_t> count_dropped_prices(const ImportFile& file
   std::map<std::string, std::uint64_t> counts;
   for (const registers::ImportLine& line : file.lines) {
     // A replacement keeps the value of the lost certificate.
-    if (line.number < first_line || line.number > last_line || !line.event || line.fault || line.expect == "refused" ||
+    if (line.number < first_line || line.number > last_line || !line.event || line.fault || expects_refusal(line) ||
         line.event->has_certificate_replace())
       continue;
     const EventKind& kind = *event_kind_named(event_name(*line.event));

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/import/event_identity.h"
+#include "cli/import/expectation.h"
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
@@ -26,7 +27,7 @@ constexpr std::size_t kOtherNamesMax = 100;
 /// Returns whether the line is a well-formed event that is expected to be accepted. A write-off does not count, because
 /// only its id tells it from an equal one in another file.
 bool can_carry_over(const registers::ImportLine& line) {
-  return line.event && !line.fault && line.expect != "refused" && !prepare::is_write_off_line(*line.event);
+  return line.event && !line.fault && !expects_refusal(line) && !prepare::is_write_off_line(*line.event);
 }
 
 /// Returns a digest that identifies the party's event. It ignores the fields that an import can fill in, so that a

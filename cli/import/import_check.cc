@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "cli/import/expectation.h"
 #include "cli/import/genesis_line.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/event.pb.h"
@@ -27,19 +28,17 @@ LineResult result_of(const registers::ImportLine& line, const Error& fault) {
           .differs = true};
 }
 
-/// Returns an error if no local key can sign the line's event. Skips receipt.acknowledge events, because the trader who
-/// signs them is named only on the ledger.
-std::optional<Error> key_fault(SignerChoice& choice, const registers::ImportLine& line,
-                               const std::string& default_actor) {
-  if (!line.event || is_genesis_line(line) || line.event->has_receipt_acknowledge()) return std::nullopt;
-  const auto signer = choice.choose(line.actor.empty() ? default_actor : line.actor, *line.event);
+/// Returns an error if no local key can sign the line's event. Skips the events of the importing trader, who
+/// is named only on the ledger.
+std::optional<Error> key_fault(Signers& signers, const registers::ImportLine& line, const std::string& party) {
+  if (!line.event || is_genesis_line(line) || is_signed_by_consignee(*line.event)) return std::nullopt;
+  const auto signer = signers.key_for(*line.event, {.party = party, .is_of_batch = true});
   return signer ? std::nullopt : std::optional(signer.error());
 }
 
 /// Only the ledger can tell whether a printed certificate must be recorded, so the review shows every such record.
-void add_uncompleted(const registers::ImportLine& line, const std::string& default_actor, SigningReview& review) {
+void add_uncompleted(const registers::ImportLine& line, const std::string& party, SigningReview& review) {
   if (!review.has_room_for(line.number)) return review.omit(line.number);
-  const std::string& party = line.actor.empty() ? default_actor : line.actor;
   if (line.printed && line.printed->event) review.add(line.number, review_uncompleted(line.printed->as_line(), party));
   review.add(line.number, review_uncompleted(line, party));
 }
@@ -123,25 +122,25 @@ ImportCheck summarize_dry_run(ImportReport report) {
   return check;
 }
 
-ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& options, SignerChoice* choice) {
+ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& options, Signers* signers) {
   ImportCheck check;
   check.review = SigningReview(options.reviewed_rows);
   for (const registers::ImportLine& line : file.lines) {
-    if (line.number < options.first_line || line.number > options.last_line) continue;
+    if (!options.selects(line.number)) continue;
     const bool is_event = line.event || line.fault || is_genesis_line(line);
     std::optional<Error> fault =
-        is_event ? shape_fault(line, options.default_actor)
+        is_event ? shape_fault(line, options.party_of(line))
                  : Error{Reason::BAD_REQUEST, "action",
                          line.action.empty()
                              ? Explanation("the row does not name an event",
                                            "Enter one, such as cert.ship, in the event column.")
                              : Explanation("this event is unknown", "Run `kimberlite help events` for a list.")};
     const bool is_sound = !fault;
-    if (is_sound && choice != nullptr) fault = key_fault(*choice, line, options.default_actor);
-    if (!fault && line.event) add_uncompleted(line, options.default_actor, check.review);
+    if (is_sound && signers != nullptr) fault = key_fault(*signers, line, options.party_of(line));
+    if (!fault && line.event) add_uncompleted(line, options.party_of(line), check.review);
     if (!fault)
       ++check.can_be_sent;
-    else if (!line.expect.empty() && (!is_event || is_sound))
+    else if (may_be_skipped(line) && (!is_event || is_sound))
       ++check.left_out;
     else
       check.faults.push_back(result_of(line, *fault));

@@ -8,12 +8,12 @@
 #include <string>
 #include <vector>
 
-#include "cli/home/signer_choice.h"
 #include "cli/import/connecting/history_report.h"
 #include "cli/import/import_file.h"
+#include "cli/import/import_options.h"
 #include "cli/import/import_report.h"
-#include "cli/import/importer.h"
 #include "cli/import/review/signing_review.h"
+#include "cli/signing/signers.h"
 
 namespace kimberlite::cli {
 
@@ -35,8 +35,8 @@ struct ImportCheck {
 
 /// Converts the report of a dry-run import to the result of --check.
 ImportCheck summarize_dry_run(ImportReport report);
-/// Checks each line's format without contacting a node. If `choice` is not null, also checks that the signing key
+/// Checks each line's format without contacting a node. If `signers` is not null, also checks that the signing key
 /// exists.
-ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& options, SignerChoice* choice);
+ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& options, Signers* signers);
 
 }  // namespace kimberlite::cli

@@ -8,6 +8,7 @@
 #include <absl/strings/str_join.h>
 
 #include "cli/terminal/table.h"
+#include "node/prepare/consequences.h"
 #include "node/prepare/warnings/repeat_finder.h"
 
 namespace kimberlite::cli {
@@ -93,10 +94,10 @@ void print_line_texts(const std::vector<LineResult>& lines, std::string_view tit
 
 /// Returns the line's notes, or else its checks and stops. The stops that kept the line out are in its message.
 std::vector<std::string> concern_texts(const LineResult& result, bool wants_notes) {
+  const std::vector<std::string> stops = prepare::describe_stops(result.advice);
   facts::Concerns selected;
   for (const facts::Concern& concern : result.advice.concerns.list) {
-    const bool is_in_message =
-        concern.level == facts::ConcernLevel::kStop && std::ranges::count(result.advice.stops, concern.code()) > 0;
+    const bool is_in_message = std::ranges::count(stops, facts::describe(concern)) > 0;
     if ((concern.level == facts::ConcernLevel::kNote) == wants_notes && !is_in_message)
       selected.list.push_back(concern);
   }
@@ -195,6 +196,7 @@ void ImportReport::add(LineResult result) {
   switch (result.outcome) {
     case LineOutcome::kAccepted:
       ++accepted;
+      new_rows += is_known ? 0 : 1;
       break;
     case LineOutcome::kRefused:
       ++refused;
@@ -233,7 +235,7 @@ void ImportReport::add(LineResult result) {
   if (result.differs) differing.push_back(std::move(result));
 }
 
-ExitCode ImportReport::exit_code(const std::optional<Error>& stopped_by) const {
+ExitCode ImportReport::exit_code() const {
   if (stopped_by) return done() > 0 ? ExitCode::kPartlyDone : exit_code_of(stopped_by->reason);
   // A file that expects a proposal to be accepted says nothing about its other signatures.
   return differing.empty() && (not_in_effect == 0 || has_expectations) ? ExitCode::kOk : ExitCode::kVerdictsDiffer;
@@ -250,8 +252,9 @@ json::object ImportReport::to_json() const {
                                 {"message", result.text()},
                                 {"stops", json::value_from(result.advice.stops)}});
   }
-  json::object report{{"finished", finished},
+  json::object report{{"finished", !stopped_by},
                       {"accepted", accepted},
+                      {"new", new_rows},
                       {"refused", refused},
                       {"in_genesis", in_genesis},
                       {"resumed", resumed},
@@ -280,6 +283,7 @@ void ImportReport::print(std::ostream& out) const {
   FieldList fields;
   const auto count = [](std::uint64_t number) { return number == 0 ? std::string() : format_count(number); };
   fields.add("rows accepted", format_count(accepted));
+  fields.add("of these, new", format_count(new_rows));
   fields.add("of these, already on the ledger", count(on_ledger));
   fields.add("rows refused", format_count(refused));
   fields.add("rows recorded but on hold", count(held));
@@ -313,7 +317,7 @@ void ImportReport::print(std::ostream& out) const {
   advice.print_checks(out);
   print_failed_lines(differing, has_expectations, out);
   advice.print_rows(out);
-  if (!finished) out << "\nThe import did not finish. Run the same command again to submit only the remaining rows.\n";
+  if (stopped_by) out << "\nThe import did not finish. Run the same command again to submit only the remaining rows.\n";
 }
 
 }  // namespace kimberlite::cli

@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <ostream>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -44,8 +45,6 @@ struct LineResult {
 
   /// Returns "field: message", or only the message if there is no field.
   [[nodiscard]] std::string text() const { return (field.empty() ? "" : field + ": ") + message.text(); }
-  /// Returns a key that is equal for lines with the same party and action on the same certificate.
-  [[nodiscard]] std::string duplicate_key() const { return party + " " + action + " " + subject; }
 };
 
 /// The warnings and concerns of the lines that an import sent or stopped.
@@ -85,6 +84,8 @@ struct ConfidentialCounts {
 
 struct ImportReport {
   std::uint64_t accepted{};
+  std::uint64_t new_rows{};   ///< accepted lines that the ledger did not have before this run
+  std::uint64_t allocated{};  ///< accepted lines whose sources this run has allocated
   std::uint64_t refused{};
   std::uint64_t in_genesis{};
   std::uint64_t resumed{};           ///< lines whose verdict comes from an earlier run
@@ -104,19 +105,19 @@ struct ImportReport {
   /// `expect` value. For other lines, that is a failure.
   std::uint64_t left_out{};
   std::vector<LineResult> differing;
+  std::set<std::string> notices;  ///< sentences about how typed values were read
   ImportAdvice advice;
   HistoryReport history = {};
   SigningReview review = SigningReview();  ///< the accepted events of the first ImportOptions::reviewed_rows rows
   std::optional<ConfidentialCounts> confidential;
   std::uint64_t lines{};
   double seconds{};
-  bool has_expectations = false;  ///< whether the file states expected outcomes; print() mentions them only then
-  bool finished = false;          ///< false if the import stopped before the last line
+  bool has_expectations = false;    ///< whether the file states expected outcomes; print() mentions them only then
+  std::optional<Error> stopped_by;  ///< the error that ended the import before its last line
 
   void add(LineResult result);
   [[nodiscard]] std::uint64_t done() const { return accepted + refused + in_genesis + held + stopped + not_in_effect; }
-  /// Returns the command's exit code. `stopped_by` is the error that ended the import early, if any.
-  [[nodiscard]] ExitCode exit_code(const std::optional<Error>& stopped_by) const;
+  [[nodiscard]] ExitCode exit_code() const;
   [[nodiscard]] boost::json::object to_json() const;
   void print(std::ostream& out) const;
 };

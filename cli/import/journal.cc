@@ -15,6 +15,7 @@
 
 #include "cli/home/files.h"
 #include "proto/base/encoding.h"
+#include "proto/messages/envelope.h"
 #include "proto/text/error_json.h"
 #include "proto/text/message_json.h"
 
@@ -206,14 +207,29 @@ Result<void> ImportJournal::read_record(std::string_view row, const std::filesys
   return {};
 }
 
-Result<std::vector<ImportJournal::Entry>> ImportJournal::accepted_events(const std::filesystem::path& path,
-                                                                         const Digest& chain_id) {
+Result<ImportJournal::Entries> ImportJournal::entries_in(const std::filesystem::path& path, const Digest& chain_id) {
   TRY_ASSIGN(const auto text, read_file(path));
   std::istringstream rows(text.substr(0, text.rfind('\n') + 1));
   std::string row;
   const bool ours = std::getline(rows, row) && row.find(chain_id.hex()) != std::string::npos;
   Entries entries;
   while (ours && std::getline(rows, row)) TRY(read_record(row, path, entries));
+  return entries;
+}
+
+Result<std::set<std::string>> ImportJournal::added_acknowledgements(const Digest& chain_id) const {
+  std::set<std::string> ids;
+  for (const auto& path : journals_in(path_.parent_path())) {
+    TRY_ASSIGN(const Entries entries, entries_in(path, chain_id));
+    for (const auto& [step, entry] : entries)
+      if (step.second == ImportStep::kAcknowledgement) ids.emplace(id_of_signed_bytes(entry.envelope).view());
+  }
+  return ids;
+}
+
+Result<std::vector<ImportJournal::Entry>> ImportJournal::accepted_events(const std::filesystem::path& path,
+                                                                         const Digest& chain_id) {
+  TRY_ASSIGN(Entries entries, entries_in(path, chain_id));
   std::vector<Entry> accepted;
   for (auto& [step, entry] : entries)
     if (step.second == ImportStep::kEvent && entry.verdict && !entry.verdict->refusal)

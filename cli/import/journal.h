@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -60,9 +61,17 @@ class ImportJournal {
   /// Returns a journal's accepted events in line order, or none if it belongs to another network. Ignores an incomplete
   /// last record. Fails with BAD_REQUEST if the journal is corrupt, or with STORE_IO.
   static Result<std::vector<Entry>> accepted_events(const std::filesystem::path& path, const Digest& chain_id);
+  /// Returns the envelope ids of the acknowledgements that imports added, from all journals in this one's folder. Fails
+  /// like accepted_events().
+  [[nodiscard]] Result<std::set<std::string>> added_acknowledgements(const Digest& chain_id) const;
 
   /// Returns the entry for a line's step, or nullptr if there is none.
   [[nodiscard]] const Entry* find(std::uint64_t line, ImportStep step) const;
+  /// Returns Entry::payload() for a line's step, or nullopt if it has no entry.
+  [[nodiscard]] std::optional<v1::Envelope> payload(std::uint64_t line, ImportStep step) const {
+    const Entry* entry = find(line, step);
+    return entry == nullptr ? std::nullopt : entry->payload();
+  }
   [[nodiscard]] const Entries& entries() const { return entries_; }
   /// Records a new envelope for the step, and clears the verdict on any earlier envelope. `seed` is the seed of its
   /// encrypted value, if any.
@@ -83,6 +92,7 @@ class ImportJournal {
  private:
   explicit ImportJournal(std::filesystem::path path) : path_(std::move(path)) {}
   static Result<void> read_record(std::string_view row, const std::filesystem::path& path, Entries& entries);
+  static Result<Entries> entries_in(const std::filesystem::path& path, const Digest& chain_id);
   Result<void> lock();
   Result<void> read(const std::string& text, const Digest& file, const Digest& chain_id);
   Result<void> append(const std::string& record);

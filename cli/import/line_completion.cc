@@ -1,7 +1,7 @@
 #include "cli/import/line_completion.h"
 
-#include "cli/home/signer_choice.h"
 #include "cli/home/wallet.h"
+#include "cli/signing/signers.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/options.pb.h"
@@ -18,15 +18,13 @@ ParticipantNames participant_names(const GenesisDocument& genesis) {
 
 void complete_lines(ImportFile& file, const GenesisDocument& genesis, const std::string& default_actor,
                     const std::filesystem::path& home) {
-  const auto parties = Wallet(home / "keys").parties();
+  Wallet wallet(home / "keys");
+  const Signers signers(wallet, genesis, nullptr);
   for (registers::ImportLine& line : file.lines) {
     if (!line.event || !line.actor.empty() || !default_actor.empty()) continue;
-    if (event_kind_named(event_name(*line.event))->option->signed_by() != v1::EventOption::EXPORTING_BODY) {
-      if (parties.size() == 1) line.actor = parties.front();
-      continue;
-    }
+    line.actor = signers.party_of_line(*line.event);
+    if (event_kind_named(event_name(*line.event))->option->signed_by() != v1::EventOption::EXPORTING_BODY) continue;
     const std::string number = event_certificate_number(*line.event);
-    line.actor = exporter_of(genesis, number);
     if (!is_certificate_id(number) && !line.fault)
       line.fault = Error{Reason::MALFORMED_NUMBER, "number", invalid_number_message(number)};
   }

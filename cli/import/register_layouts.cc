@@ -79,6 +79,7 @@ ExitCode write_template(const Context& context, const std::string& file) {
   context.err << "Wrote " << file
               << ". Fill in one row for each certificate, save the file as CSV, then run `kimberlite import --check "
               << file << "`.\n";
+  context.print_saved(file);
   return ExitCode::kOk;
 }
 

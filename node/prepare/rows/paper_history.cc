@@ -17,12 +17,10 @@
 #include "node/ledger/transaction.h"
 #include "node/prepare/rows/comparison.h"
 #include "node/prepare/rows/recorded_lines.h"
-#include "node/prepare/warnings/connection_warnings.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
-#include "proto/text/message_json.h"
 
 namespace kimberlite::prepare {
 namespace {
@@ -148,15 +146,6 @@ void compare_received_figures(const v1::ReceiptConfirm& receipt, const v1::Certi
 }
 
 }  // namespace
-
-void stop_if_counted_twice(Advice& advice) {
-  if (!advice.releases_goods) return;
-  for (const EventWarning& warning : advice.warnings)
-    if (warning.name == kOpeningStock ||
-        (warning.name == kOpeningLot && text_at(warning.values, "remedy") == "name_lot") ||
-        (warning.name == kRepeatedGoods && is_recorded_id(text_at(warning.values, "number"))))
-      advice.stops.push_back(warning.name);
-}
 
 std::optional<TimeMs> end_of_paper_history(const StateReader& state, const std::string& party, const v1::Event& event) {
   if (party.empty() || !(event.has_certificate_issue() || event.has_certificate_ship() || event.has_receipt_confirm()))

@@ -6,25 +6,15 @@
 
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/prepare/advice.h"
 #include "node/prepare/rows/row_plan.h"
 #include "proto/base/types.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::prepare {
-
-/// The warning of repeat_finder.h about equal goods. If they are those of a record, one side may have mistyped the
-/// number.
-inline constexpr std::string_view kRepeatedGoods = "repeat";
-
-/// Adds a stop for kOpeningStock, for kOpeningLot about an allocation, and for kRepeatedGoods about a record. Only an
-/// officer can tell whether the row's goods would count twice.
-void stop_if_counted_twice(Advice& advice);
 
 /// Returns when `party` connected, if it used paper before and a partner could have recorded such an event for it.
 std::optional<TimeMs> end_of_paper_history(const StateReader& state, const std::string& party, const v1::Event& event);

@@ -31,6 +31,18 @@ namespace {
 using RowStep = RowPlan::Step;
 using PrintedEvent = std::optional<v1::CertificateRecordPrinted>;
 
+/// Returns true if the event itself states a detail of its certificate that the rules do not compare. Its row then
+/// needs a plan even without RowFacts.
+bool states_unchecked_detail(const v1::Event& event) {
+  return !event.receipt_confirm().exporter().empty();
+}
+
+/// Returns true for a re-export that neither names sources nor asks for them. Its plan explains what it needs.
+bool lacks_sources(const v1::Event& event) {
+  const v1::CertificateIssue& issue = event.certificate_issue();
+  return issue.basis() == v1::BASIS_REEXPORT && issue.sources().empty() && !issue.allocated();
+}
+
 /// Returns the row's exporter, or else the holder of its number's prefix.
 std::string exporter_of_row(const StateReader& state, TimeMs ledger_time, const v1::ReceiptConfirm& receipt) {
   v1::CertificateRecordPrinted bare;

@@ -55,18 +55,6 @@ struct RowPlan {
   v1::Event attestation = {};  ///< Set for kAttest. It names the revision that was compared.
 };
 
-/// Returns true if the event itself states a detail of its certificate that the rules do not compare. Its row then
-/// needs a plan even without RowFacts.
-inline bool states_unchecked_detail(const v1::Event& event) {
-  return !event.receipt_confirm().exporter().empty();
-}
-
-/// Returns true for a re-export that neither names sources nor asks for them. Its plan explains what it needs.
-inline bool lacks_sources(const v1::Event& event) {
-  const v1::CertificateIssue& issue = event.certificate_issue();
-  return issue.basis() == v1::BASIS_REEXPORT && issue.sources().empty() && !issue.allocated();
-}
-
 /// Returns the next step for a row that `party` imports. `state` must show only what the signer may read, because the
 /// plan quotes it. A register never releases a recorded certificate from hold, and never records one that its importer
 /// has voided, because both are an officer's decision. REQUIRES: the genesis state is applied.

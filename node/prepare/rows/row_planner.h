@@ -3,6 +3,7 @@
 #pragma once
 
 #include <boost/json/object.hpp>
+#include <set>
 #include <span>
 #include <string>
 
@@ -41,16 +42,20 @@ class RowPlanner {
                std::span<const std::string> despite = {});
   /// Looks for a row whose plan is to send it, because the rules would accept some events twice. Call it only once.
   LineMatch look_up(const LedgerView& ledger, const ListedEvent& row);
+  /// Like look_up(), for a row that an earlier import has entered. Finds only what corrections have changed since.
+  LineMatch look_up_accepted(const LedgerView& ledger, const ListedEvent& row);
   /// Takes note of a row that the ledger now has. Returns the id of the correction that it proposed or signed, or "".
   std::string note_accepted(const LedgerView& ledger, const ListedEvent& row);
 
  private:
+  [[nodiscard]] LineMatch match_completed(const LedgerView& ledger, const ListedEvent& row) const;
   bool claim_recording(const LedgerView& ledger, const ListedEvent& row);
 
   RecordedLines recorded_;
   CorrectedLines corrected_;
   UndrawnExports undrawn_;
   WriteOffLines write_offs_;
+  std::set<std::string> acknowledged_;  ///< the party and number of each accepted acknowledgement
 };
 
 }  // namespace kimberlite::prepare

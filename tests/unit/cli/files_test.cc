@@ -223,8 +223,7 @@ class DurableImport : public testing::Test, public MemoryBackend {
     auto journal = ImportJournal::open(folder_.path() / "imports/journal", file.digest, chain_id).value();
     ImportOptions options;
     options.now = [] { return std::chrono::steady_clock::time_point(); };  // All lines fit into one batch.
-    Importer importer(genesis_, wallet_, *this, [](const std::string&) { return std::nullopt; }, journal, now, options);
-    return importer.run(file, [](std::uint64_t) {}).accepted;
+    return import_lines({genesis_, wallet_, *this, journal, now, options}, file).accepted;
   }
 
   GenesisDocument make_genesis() {

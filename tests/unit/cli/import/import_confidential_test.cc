@@ -125,10 +125,8 @@ class ConfidentialImports : public ::testing::Test {
                             folder_.path()};
     // Each request takes a second, as on a distant link.
     options.now = [this] { return std::chrono::steady_clock::time_point(std::chrono::seconds(ledger_.requests)); };
-    Importer importer(
-        genesis_, wallet_, ledger_, [](const std::string&) { return std::nullopt; }, journal, ledger_.now, options);
-    report_ = importer.run(file, [](std::uint64_t) {});
-    if (importer.stopped_by()) return std::string(reason_name(importer.stopped_by()->reason));
+    report_ = import_lines({genesis_, wallet_, ledger_, journal, ledger_.now, options}, file);
+    if (report_.stopped_by) return std::string(reason_name(report_.stopped_by->reason));
     std::string result = absl::StrCat(report_.accepted, " accepted, ", report_.on_ledger + report_.resumed, " known");
     if (report_.confidential->unchecked_prices > 0)
       absl::StrAppend(&result, ", ", report_.confidential->unchecked_prices, " not compared");

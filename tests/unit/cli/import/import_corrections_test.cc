@@ -43,7 +43,7 @@ class ImportAfterCorrection : public ImportOfRecordings {
   /// Expects that every line is sent and takes effect.
   void enter(const std::string& text, const std::string& party = "IN", const std::string& journal = "") {
     run_import(text, party, journal);
-    EXPECT_TRUE(report_.finished) << text;
+    EXPECT_FALSE(report_.stopped_by) << text;
     EXPECT_EQ(report_.accepted - report_.accepted_before, report_.lines) << text << failures();
   }
   /// Expects that the import changes nothing, and returns failures().
@@ -160,7 +160,7 @@ TEST_F(ImportAfterCorrection, ReportsACorrectionAsDoneOnlyAfterItsLastSignature)
   const auto expect_unfinished = [&](const char* why) {
     EXPECT_EQ(report_.accepted, 0U);
     EXPECT_EQ(report_.to_json().at("not_in_effect"), 1);
-    EXPECT_EQ(report_.exit_code({}), ExitCode::kVerdictsDiffer);
+    EXPECT_EQ(report_.exit_code(), ExitCode::kVerdictsDiffer);
     EXPECT_EQ(report_.advice.lines.at(0).advice.warnings.back().name, why);
   };
   run_import(proposal, "BW", "proposals");
@@ -177,7 +177,7 @@ TEST_F(ImportAfterCorrection, ReportsACorrectionAsDoneOnlyAfterItsLastSignature)
                            R"({"actor":"IN","action":"correct.sign","id":"BW-0000001-C2"})";
   enter(both, "BW");
   EXPECT_EQ(repeat(both, "BW"), "");
-  EXPECT_EQ(report_.exit_code({}), ExitCode::kOk);
+  EXPECT_EQ(report_.exit_code(), ExitCode::kOk);
 }
 
 }  // namespace

@@ -108,22 +108,25 @@ TEST(ImportJournal, RecreatesJournalWithIncompleteHeader) {
 
 TEST(ImportReport, ExitCodeReflectsOutcome) {
   ImportReport report;
+  const auto exit_code_after = [&](const std::optional<Error>& error) {
+    report.stopped_by = error;
+    return report.exit_code();
+  };
   const Error unreachable{Reason::UNAVAILABLE, "127.0.0.1:1", "cannot connect"};
   const Error no_key{Reason::BAD_REQUEST, "keys/clock.key", "there is no such file"};
-  EXPECT_EQ(report.exit_code(unreachable), ExitCode::kUnreachable);
-  EXPECT_EQ(report.exit_code(no_key), ExitCode::kUsage);
+  EXPECT_EQ(exit_code_after(unreachable), ExitCode::kUnreachable);
+  EXPECT_EQ(exit_code_after(no_key), ExitCode::kUsage);
   report.add({.line = 1, .action = "cert.ship", .outcome = LineOutcome::kAccepted, .expected = "accepted"});
-  EXPECT_EQ(report.exit_code(unreachable), ExitCode::kPartlyDone);
-  EXPECT_EQ(report.exit_code(no_key), ExitCode::kPartlyDone);
-  report.finished = true;
-  EXPECT_EQ(report.exit_code({}), ExitCode::kOk);
+  EXPECT_EQ(exit_code_after(unreachable), ExitCode::kPartlyDone);
+  EXPECT_EQ(exit_code_after(no_key), ExitCode::kPartlyDone);
+  EXPECT_EQ(exit_code_after({}), ExitCode::kOk);
   report.add({.line = 2,
               .action = "cert.ship",
               .outcome = LineOutcome::kRefused,
               .reason = "WRONG_STATE",
               .expected = "accepted",
               .differs = true});
-  EXPECT_EQ(report.exit_code({}), ExitCode::kVerdictsDiffer);
+  EXPECT_EQ(exit_code_after({}), ExitCode::kVerdictsDiffer);
   EXPECT_EQ(report.to_json().at("differing").get_array().size(), 1U);
 }
 

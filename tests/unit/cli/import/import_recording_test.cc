@@ -135,8 +135,73 @@ TEST_F(ImportOfRecordings, NeverConfirmsARecordThatIsOnHold) {
       report_.differing.at(0).message.text(),
       ::testing::StartsWith("the record AO-0000001-IN is on hold (another certificate with this number has been "
                             "presented), so the import does not confirm its receipt."));
-  EXPECT_EQ(report_.exit_code({}), ExitCode::kVerdictsDiffer);
+  EXPECT_EQ(report_.exit_code(), ExitCode::kVerdictsDiffer);
   EXPECT_EQ(certificates(), "AO-0000001-BW CONFIRMED AO 10.00 10.00\nAO-0000001-IN HELD AO 10.00 0.00\n");
+}
+
+TEST_F(ImportOfRecordings, ReleasesAnOfficersHoldOnlyOnRequestWhateverTheJournalHas) {
+  export_from_botswana("BW-0000001", "IN");
+  run_import(record_line("AO-0000001"));
+  const std::string text = "Certificate no,Carats,Cause\nBW-0000001,10.00,seen\nAO-0000001,10.00,seen\n";
+  // The journal gets both receipts, but the ledger never does.
+  const StateChanges before = ledger_.state;
+  ledger_.verdicts_left = 0;
+  ASSERT_EQ(run_import(text, "IN", "week"), "stopped");
+  ledger_.state = before;
+  ledger_.verdicts_left = std::numeric_limits<int>::max();
+  for (const char* number : {"BW-0000001", "AO-0000001"}) {
+    run_import(line_of("receipt.hold", number, R"(,"cause":"may be synthetic")"));
+    for (const char* expect : {"", R"(,"expect":"accepted")", R"(,"expect":"refused")"})
+      EXPECT_EQ(run_import(line_of("receipt.confirm", number, expect)), "0 accepted, 0 known, 0 recorded, 0 held; 1  ");
+  }
+  EXPECT_EQ(run_import(text, "IN", "week"), "0 accepted, 0 known, 0 recorded, 1 held; 2  ; 3 WRONG_STATE ");
+  for (const LineResult& row : report_.differing) EXPECT_THAT(row.text(), ::testing::EndsWith("--despite held."));
+  EXPECT_EQ(certificates(), "AO-0000001-IN HELD AO 10.00 0.00\nBW-0000001 HELD BW 10.00 0.00\n");
+  despite_ = {"held"};
+  EXPECT_EQ(run_import(text, "IN", "week"), "2 accepted, 0 known, 0 recorded, 0 held");
+}
+
+TEST_F(ImportOfRecordings, ItsOwnAcknowledgementIsNoOfficersHold) {
+  for (const std::string prefix : {"BW", "AO"}) {
+    const auto row = [&](const char* serial, const char* carats) {
+      return absl::StrCat("Certificate no,Carats\n", prefix, serial, ",", carats, "\n");
+    };
+    for (const char* serial : {"-0000001", "-0000002", "-0000003"})
+      if (prefix == "BW")
+        export_from_botswana(prefix + serial, "IN");
+      else
+        run_import(record_line(prefix + serial));
+    ledger_.verdicts_left = 0;
+    ASSERT_EQ(run_import(row("-0000001", "6.00"), "IN", "week"), "stopped");
+    ledger_.verdicts_left = std::numeric_limits<int>::max();
+    ASSERT_THAT(certificates(), ::testing::ContainsRegex(prefix + "-0000001(-IN)? HELD"));
+    EXPECT_THAT(run_import(row("-0000001", "6.00"), "IN", "week"), ::testing::StartsWith("1 accepted"));
+
+    // Both mistyped rows leave an acknowledgement, but an officer has held the goods of the second.
+    run_import(line_of("receipt.hold", prefix + "-0000003", R"(,"cause":"may be synthetic")"));
+    despite_ = {"held"};
+    for (const char* serial : {"-0000002", "-0000003"})
+      ASSERT_THAT(run_import(row(serial, "100.00"), "IN", "week"), ::testing::HasSubstr("EXCESS_OVER_TOLERANCE"));
+    despite_.clear();
+    EXPECT_THAT(run_import(row("-0000002", "10.00"), "IN", "corrected"), ::testing::StartsWith("1 accepted"));
+    EXPECT_THAT(run_import(row("-0000003", "10.00"), "IN", "corrected"), ::testing::StartsWith("0 accepted"));
+  }
+}
+
+TEST_F(ImportOfRecordings, RecordsAReportedNumberButConfirmsItOnlyOnRequest) {
+  run_import(line_of("incident.report", "AO-0000001", R"(,"kind":"FORGED_CERTIFICATE")"), "BW");
+  const std::string text = import_register("AO-0000001,2007-01-05,10.00,100.00,1,710231,AO,IN-TRADER-01\n");
+  EXPECT_EQ(run_import(text, "IN", "week"), "0 accepted, 0 known, 1 recorded, 0 held; 2  ");
+  EXPECT_EQ(run_import(text, "IN", "week"), "0 accepted, 0 known, 0 recorded, 0 held; 2  ");
+  despite_ = {"number_reported"};
+  EXPECT_EQ(run_import(text, "IN", "week"), "1 accepted, 0 known, 0 recorded, 0 held");
+}
+
+TEST_F(ImportOfRecordings, AnExpectationSwitchesNoComparisonOff) {
+  export_from_botswana("BW-0000001", "IN");
+  for (const std::string expect : {"accepted", "refused"})
+    run_import(line_of("receipt.confirm", "BW-0000001", R"(,"exporter":"AO","expect":")" + expect + "\""));
+  EXPECT_EQ(certificates(), "BW-0000001 SHIPPED BW 10.00 0.00\n");
 }
 
 TEST_F(ImportOfRecordings, DoesNotResumeTheRowsOfAnotherImporter) {
@@ -199,7 +264,7 @@ TEST_F(ImportOfRecordings, LeavesOutARowThatAnEarlierRowStopsUnlessItsConcernIsN
                             line_of("receipt.confirm", "BW-0000001");
   despite_ = {"contested"};
   EXPECT_EQ(run_import(lines, "IN", "week"), "2 accepted, 0 known, 0 recorded, 0 held; 3  ");
-  EXPECT_EQ(report_.exit_code({}), ExitCode::kVerdictsDiffer);
+  EXPECT_EQ(report_.exit_code(), ExitCode::kVerdictsDiffer);
   EXPECT_EQ(report_.acknowledgements, 0);
   const boost::json::object json = report_.to_json();
   EXPECT_EQ(json.at("stopped"), 1);

@@ -37,10 +37,8 @@ class ImportAcrossUpgrade : public ::testing::Test {
     file.digest = sha256(std::to_string(++imports_));
     EXPECT_TRUE(generate_admission_keys(file, {}, wallet_, true).has_value());
     auto journal = ImportJournal::open_read_only(folder_.path() / "none", file.digest, genesis_.chain_id).value();
-    Importer importer(genesis_, wallet_, ledger_, [](const std::string&) { return std::nullopt; }, journal, ledger_.now,
-                      {});
-    const ImportReport report = importer.run(file, [](std::uint64_t) {});
-    if (importer.stopped_by()) return importer.stopped_by()->to_string();
+    const ImportReport report = import_lines({genesis_, wallet_, ledger_, journal, ledger_.now, {}}, file);
+    if (report.stopped_by) return report.stopped_by->to_string();
     std::string result = std::to_string(report.accepted) + " accepted, " + std::to_string(report.on_ledger) + " known";
     for (const LineResult& line : report.differing)
       result.append("; ").append(line.reason).append(" ").append(line.field);
@@ -104,18 +102,19 @@ std::string receipt_line(const std::string& more_fields = "") {
   return R"({"actor":"IN","action":"receipt.confirm","number":"BW-0000001")" + more_fields + "}\n";
 }
 
-TEST_F(ImportAcrossUpgrade, CorrectsAnAcknowledgementOnlyIfTheLineExpectsThat) {
+TEST_F(ImportAcrossUpgrade, CorrectsNoAcknowledgementWhateverTheLineExpects) {
   issue_certificate();
   ASSERT_EQ(run_import(shipment_line() + acknowledgement_line()), "2 accepted, 0 known");
   upgrade();
   EXPECT_EQ(run_import(shipment_line() + acknowledgement_line()), "2 accepted, 2 known");
   EXPECT_EQ(run_import(acknowledgement_line(R"(,"carats":"9.00")")),
             "0 accepted, 0 known; ALREADY_ACKNOWLEDGED number");
-  EXPECT_EQ(certificate().earlier_acknowledgements_size(), 0);
-
-  EXPECT_EQ(run_import(acknowledgement_line(R"(,"carats":"9.00","expect":"accepted")")), "1 accepted, 0 known");
+  EXPECT_EQ(run_import(acknowledgement_line(R"(,"carats":"9.00","expect":"accepted")")),
+            "0 accepted, 0 known; ALREADY_ACKNOWLEDGED number");
+  for (const std::string carats : {"", R"(,"carats":"9.00")"})
+    EXPECT_EQ(run_import(acknowledgement_line(carats + R"(,"expect":"refused")")), "0 accepted, 0 known");
   EXPECT_EQ(run_import(acknowledgement_line(R"(,"expect":"accepted")")), "1 accepted, 1 known");
-  EXPECT_EQ(certificate().acknowledgement().weight_centicarats(), 900);
+  EXPECT_EQ(certificate().earlier_acknowledgements_size(), 0);
 }
 
 TEST_F(ImportAcrossUpgrade, ReportsOrRecordsLateDates) {

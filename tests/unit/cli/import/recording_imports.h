@@ -68,10 +68,14 @@ class ImportOfRecordings : public ::testing::Test {
     auto journal = journal_name.empty() ? ImportJournal::open_read_only(path, file.digest, genesis_.chain_id).value()
                                         : ImportJournal::open(path, file.digest, genesis_.chain_id).value();
     if (!journal_name.empty()) carried_over_ = carry_over_accepted(journal, file, party, genesis_.chain_id)->events;
-    Importer importer(genesis_, wallet_, ledger_, [](const std::string&) { return std::nullopt; }, journal, ledger_.now,
-                      {.default_actor = party, .despite = despite_, .reviewed_rows = 2});
-    report_ = importer.run(file, [](std::uint64_t) {});
-    if (importer.stopped_by()) return "stopped";
+    report_ = import_lines({genesis_,
+                            wallet_,
+                            ledger_,
+                            journal,
+                            ledger_.now,
+                            {.default_actor = party, .despite = despite_, .reviewed_rows = 2}},
+                           file);
+    if (report_.stopped_by) return "stopped";
     std::string result = absl::StrCat(report_.accepted, " accepted, ", report_.on_ledger + report_.resumed, " known, ",
                                       report_.recorded, " recorded, ", report_.held, " held");
     for (const LineResult& line : report_.differing)

@@ -1,0 +1,23 @@
+// Compares rows with the importing trader's acknowledgement. Thread-safe if the state readers are.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <string>
+
+#include "kimberlite/v1/event.pb.h"
+#include "node/prepare/ledger_view.h"
+#include "node/prepare/rows/corrected_lines.h"
+#include "node/prepare/rows/row_plan.h"
+
+namespace kimberlite::prepare {
+
+/// Looks up a completed acknowledgement, because the rules would take a second one for a correction of the first.
+LineMatch match_acknowledgement(const StateReader& state, v1::Event event, const boost::json::object& typed);
+/// Returns the rejection of a row that acknowledges goods again.
+RowPlan second_acknowledgement();
+
+/// For a receipt.confirm of goods that are on hold only because of an acknowledgement, returns the id of that
+/// acknowledgement's envelope. Otherwise returns "".
+std::string acknowledgement_behind_hold(const LedgerView& ledger, const std::string& party, const v1::Event& event);
+
+}  // namespace kimberlite::prepare
