@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <boost/json.hpp>
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -26,6 +27,7 @@
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
+#include "proto/text/error_json.h"
 
 namespace kimberlite::cli {
 
@@ -100,6 +102,12 @@ Error open_questions_error(const std::string& place) {
           "Answer the questions above, then run the same command again. Add --check to see what will be signed."};
 }
 
+boost::json::object questions_to_json(const registers::SheetReading& reading, const Error& error) {
+  boost::json::array questions;
+  for (const registers::Question& question : reading.questions) questions.emplace_back(registers::to_json(question));
+  return {{"error", error_to_json(error)}, {"questions", std::move(questions)}};
+}
+
 /// Returns true if every blocking question only asks whether to ignore a column. The rows can then be checked already.
 bool only_asks_to_dismiss(const registers::SheetReading& reading) {
   return std::ranges::all_of(reading.questions, [](const registers::Question& question) {
@@ -158,8 +166,11 @@ CommandResult import_file(const Context& context, ImportArguments& arguments) {
   const bool has_open_questions = file->reading && file->reading->has_blocking_questions();
   LoadedImport prepared{*std::move(file), *std::move(bytes), std::move(reading), std::move(status_error)};
   if (prepared.file.reading) {
-    if (auto understood = show_reading(context, arguments, prepared, layouts, place); !understood)
+    const Result<void> understood = show_reading(context, arguments, prepared, layouts, place);
+    if (!understood) {
+      context.print(questions_to_json(*prepared.file.reading, understood.error()), "");
       return context.report(understood.error(), ExitCode::kUsage);
+    }
   }
   if (!arguments.check_only) return send_import(context, arguments, prepared);
   const ExitCode checked = check_import(context, arguments, prepared);

@@ -223,11 +223,17 @@ ImportReport run_import(const Context& context, const ImportArguments& arguments
     print_dropped_prices(context, file, options);
   }
   print_documents_notice(context, file);
+  std::optional<bool> takes_imports;  // The answer about a producer's own stones holds for the whole file.
   if (!arguments.check_only)
     options.ask = [&](const LineResult& row, const prepare::EventWarning& warning) {
+      const bool is_asked_once = warning.name == "own_production";
+      if (is_asked_once && takes_imports) return *takes_imports;
       context.err << "warning: before sending line " << row.line << " (" << printable(row.subject)
                   << "): " << printable(warning.text) << '\n';
-      return context.options.json || arguments.file == kStandardInput || !can_ask(context) || confirm_sending(context);
+      const bool sends =
+          context.options.json || arguments.file == kStandardInput || !can_ask(context) || confirm_sending(context);
+      if (is_asked_once) takes_imports = sends;
+      return sends;
     };
   options.lookups = make_lookups(config, context.timeout_ms(), status.final_height());
   ImportReport report = [&] {

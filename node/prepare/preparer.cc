@@ -75,6 +75,8 @@ Preparer::Preparer(Lookups lookups, std::size_t event_count)
 
 void Preparer::announce(const std::string& party, const std::vector<const v1::Event*>& events) {
   usual_in_batch_[party] = usual_among(events);
+  for (const v1::Event* event : events)
+    if (event->has_participant_admit()) admitted_by_batch_.insert(event->participant_admit().code());
   // A register lists one kind of event, so it never ends a hold of its own.
   if (std::ranges::none_of(events, &v1::Event::has_receipt_confirm)) return;
   for (const v1::Event* event : events)
@@ -149,7 +151,8 @@ void Preparer::assess(const LedgerView& ledger, const Intention& intention, Revi
        .event = result.event,
        .typed = intention.typed,
        .despite = intention.despite,
-       .has_paper_history = is_batch && end_of_paper_history(ledger.visible, signer.party, result.event),
+       .has_paper_history = is_batch && !admitted_by_batch_.contains(signer.party) &&
+                            end_of_paper_history(ledger.visible, signer.party, result.event),
        .is_held_by_batch = is_batch && !intention.is_of_register && result.advice.concerns.find("held") != nullptr &&
                            is_held_by_batch(ledger.stored, result.event),
        .is_of_register = intention.is_of_register},

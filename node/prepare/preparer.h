@@ -94,6 +94,8 @@ class Preparer {
   WriteOffLines write_offs_{lookups_.records, lookups_.stock, lookups_.height};
   std::map<std::string, std::optional<Usual>> usual_on_ledger_;  ///< by exporter
   std::map<std::string, Usual> usual_in_batch_;                  ///< by signing party
+  /// A batch that connects a participant also declares its opening stock, and so knows which goods are in it.
+  std::set<std::string> admitted_by_batch_;
   std::set<std::string> holding_steps_;  ///< the announced events that can put goods on hold, at most one entry each
 };
 

@@ -30,4 +30,13 @@ struct Question {
   [[nodiscard]] bool is_option() const { return part == kSheetOption || part == kEventOption; }
 };
 
+inline boost::json::object to_json(const Question& question) {
+  boost::json::object object{{"part", question.part},    {"name", question.name},
+                             {"why", question.why},      {"values", question.values},
+                             {"text", question.text},    {"choices", boost::json::value_from(question.choices)},
+                             {"must", question.blocking}};
+  if (question.suggested) object["suggested"] = *question.suggested;
+  return object;
+}
+
 }  // namespace kimberlite::registers

@@ -241,7 +241,7 @@ class RequestCompleter {
     const Result<v1::Event> to_sign = is_confidential_ ? encrypt_into(review.event, one.typed, entry) : review.event;
     if (review.repeated || (one.row && repeats_correction(ledger_.revealed, review.event))) {
       entry["on_ledger"] = true;
-      if (review.repeated) entry["correction"] = review_to_json(*review.repeated);
+      entry["correction"] = review_to_json(*review.repeated);
       return entry;
     }
     const CorrectionReader corrections{ledger_.stored, ledger_.revealed, now_};

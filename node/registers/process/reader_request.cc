@@ -34,15 +34,6 @@ json::object to_json(const Error& error) {
   return object;
 }
 
-json::object to_json(const Question& question) {
-  json::object object{{"part", question.part},    {"name", question.name},
-                      {"why", question.why},      {"values", question.values},
-                      {"text", question.text},    {"choices", json::value_from(question.choices)},
-                      {"must", question.blocking}};
-  if (question.suggested) object["suggested"] = *question.suggested;
-  return object;
-}
-
 json::object to_json(const ValueMarks& marks) {
   json::object object;
   for (const auto& [field, mark] : marks) object[field] = mark_name(mark);

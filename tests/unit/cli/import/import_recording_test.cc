@@ -5,12 +5,14 @@
 #include <gtest/gtest.h>
 
 #include <absl/strings/str_replace.h>
+#include <cstdint>
 #include <functional>
 #include <limits>
 #include <sstream>
 #include <string>
 #include <vector>
 
+#include "cli/home/signing.h"
 #include "cli/import/admission_keys.h"
 #include "cli/import/earlier_versions.h"
 #include "cli/import/import_check.h"
@@ -202,6 +204,23 @@ TEST_F(ImportOfRecordings, AnExpectationSwitchesNoComparisonOff) {
   for (const std::string expect : {"accepted", "refused"})
     run_import(line_of("receipt.confirm", "BW-0000001", R"(,"exporter":"AO","expect":")" + expect + "\""));
   EXPECT_EQ(certificates(), "BW-0000001 SHIPPED BW 10.00 0.00\n");
+}
+
+TEST_F(ImportOfRecordings, DatesAReceiptByTheOfficesDayAndRecognizesItLater) {
+  const std::int32_t office_day = local_civil_day();
+  ledger_.now = TimeMs{(office_day - 1) * kDayMs};
+  export_from_botswana("BW-0000001", "IN");
+  const std::string line = line_of("receipt.confirm", "BW-0000001");
+  ASSERT_EQ(run_import(line, "IN", "week"), "1 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(report_.to_json().at("new"), 1);
+  v1::CertificateRecord record;
+  ASSERT_TRUE(record.ParseFromString(ledger_.state.at("certificate/BW-0000001")));
+  EXPECT_EQ(record.receipt_day(), office_day);
+  ledger_.now.value += 5 * kDayMs;
+  for (const char* journal : {"week", ""})
+    EXPECT_EQ(run_import("\n" + line, "IN", journal), "1 accepted, 1 known, 0 recorded, 0 held");
+  EXPECT_EQ(carried_over_, 1);
+  EXPECT_EQ(report_.to_json().at("new"), 0);
 }
 
 TEST_F(ImportOfRecordings, DoesNotResumeTheRowsOfAnotherImporter) {
