@@ -7,6 +7,7 @@
 #include "node/facts/concerns/concern.h"
 #include "node/prepare/warnings/connection_warnings.h"
 #include "node/prepare/warnings/price_warnings.h"
+#include "node/prepare/warnings/receipt_warnings.h"
 #include "node/prepare/warnings/trader_warnings.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
@@ -61,6 +62,16 @@ bool ends_hold(const Occurrence& found) {
          !found.circumstances.is_held_by_batch;
 }
 
+bool is_new_delivery(const Occurrence& found) {
+  return found.circumstances.event.has_receipt_supplement();
+}
+
+/// The receipt took exactly the declared value, which no revaluation explains, and the rules let its office lower it.
+bool counts_value_twice(const Occurrence& found) {
+  return is_new_delivery(found) && text_at(found.values, "remaining") == "0.00" &&
+         text_at(found.values, "remedy") == "correct";
+}
+
 struct FindingRule {
   std::string_view code;
   std::array<Consequence, 4> by_way;
@@ -85,6 +96,8 @@ constexpr auto kFindingRules = [] {
       // The rules would accept it, so that no record can block a number. Contesting the record ends the refusal.
       {kRecordedExport,         {kRefuse, kRefuse, kRefuse, kRefuse}, nullptr, Reason::DUPLICATE_NUMBER},
       {kPriceInText,            {kWarn,   kWarn,   kStop,   kStop}},
+      {kValueExceeds,           {kRefuse, kRefuse, kStop,   kStop},   counts_value_twice, Reason::BAD_AMOUNT},
+      {kValueExceeds,           {kWarn,   kWarn,   kStop,   kStop},   is_new_delivery},
       {"repeat",                {kWarn,   kWarn,   kStop,   kStop},   may_count_twice},
       {kOpeningStock,           {kWarn,   kWarn,   kStop,   kStop},   may_count_twice},
       {kOpeningStock,           {kWarn,   kWarn,   kAsk,    kAsk}},

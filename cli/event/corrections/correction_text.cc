@@ -139,6 +139,7 @@ std::string with_commands(std::string message) {
       {"(ban_exception)", "(--ban-exception)"},
       {"(resolution)", "(--resolution)"},
       {"(decision)", "(--decision)"},
+      {"(usd)", "(--usd)"},
       {"(revive)", "(--revive)"},
       {"(keep_totals)", "(--keep-totals)"},
       {"(with_receipt)", "(--with-receipt)"},

@@ -98,7 +98,7 @@ void compare_shipment(const StateReader& state, TimeMs now, const v1::Certificat
          concat({"The weight differs, but the received value still equals the declared value of US$ ", usd, "."})});
     if (asks_value && received.weight_centicarats < certificate.weight_centicarats()) {
       warnings.back().values.insert({{"field", "usd"}, {"remedy", "arrived"}});
-      warnings.back().text += " Give the value of the goods that arrived, because a later delivery adds its own.";
+      warnings.back().text += " Give the value of the goods that arrived (usd), because a later delivery adds its own.";
     }
   }
   compare_value(certificate, received, warnings);

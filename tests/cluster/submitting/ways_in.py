@@ -44,6 +44,14 @@ def receipt(number, **fields):
     return step("receipt.confirm", number, carats="100.00", **fields)
 
 
+def short_receipt(number, **fields):
+    return [*shipped(number), step("receipt.confirm", number, carats="60.00", **fields)]
+
+
+def later_delivery(number, usd):
+    return step("receipt.supplement", number, id="REST", carats="40.00", usd=usd, parcels=1)
+
+
 def export(number="IN-0000001", **fields):
     usual = {"importer": "NA", "basis": "production", "origin": "IN", "exporter_trader": "IN-TRADER-01"}
     return step("cert.issue", number, **usual | goods("10.00", "5000.00") | fields)
@@ -99,6 +107,16 @@ CASES = [
     batch_stop("a forgery", [forgery("BW-0000004"), *shipped("BW-0000004")], receipt("BW-0000004"), "number_reported"),
     batch_stop(
         "a forged paper", [forgery("NA-0000004"), paper("NA-0000004")], receipt("NA-0000004"), "number_reported"
+    ),
+    Case("the remaining value", short_receipt("BW-0000021", usd="30000.00"), later_delivery("BW-0000021", "18250.00")),
+    batch_stop("more than the remaining value", [], later_delivery("BW-0000021", "18250.01"), "value_exceeds"),
+    Case(
+        "a value that counts twice",
+        short_receipt("BW-0000022"),
+        later_delivery("BW-0000022", "18250.00"),
+        "value_exceeds",
+        REFUSED,
+        STOPPED,
     ),
     Case(
         "a duplicate",
