@@ -239,7 +239,7 @@ class RequestCompleter {
     add_to_json(review.advice, entry);
 
     const Result<v1::Event> to_sign = is_confidential_ ? encrypt_into(review.event, one.typed, entry) : review.event;
-    if (review.repeated || (one.row && repeats_correction(ledger_.revealed, review.event))) {
+    if (review.repeated) {
       entry["on_ledger"] = true;
       entry["correction"] = review_to_json(*review.repeated);
       return entry;
