@@ -6,8 +6,8 @@ import {fieldErrorOf} from '../forms/refusals';
 import {Fields} from '../proof/wire';
 import {nextNumber} from '../records/next_number';
 import {Allocation, refusalWith} from '../signing/allocation';
-import {complete} from '../signing/completion';
 import {reviewEvent} from '../signing/event_review';
+import {completeWithMove} from '../signing/write_off_move';
 import {h} from '../ui/dom';
 import {Answers, field, FieldError, formCard} from '../ui/fields';
 import {navigate} from '../ui/router';
@@ -68,8 +68,8 @@ async function issueAsApplied(context: FormContext, application: Application): P
 /// Dry-runs the certificate as it was applied for. Throws Refusal if the node does not respond.
 export async function checkApplication(context: FormContext, application: Application): Promise<ApplicationCheck> {
   const event = await issueAsApplied(context, application);
-  const [completed] =
-      await complete(context.ledger, [event], {isDryRun: true, hasConsigneeName: application.consignee.name !== ''});
+  const [completed] = await completeWithMove(
+      context.ledger, [event], {isDryRun: true, hasConsigneeName: application.consignee.name !== ''});
   return {
     event: completed?.allocation ? event : completed?.event ?? event,
     allocation: completed?.allocation,

@@ -6,6 +6,7 @@ import {Fields} from '../proof/wire';
 import {statedOrigins} from '../records/origins';
 import {allocationCard, refusalWith} from '../signing/allocation';
 import {complete} from '../signing/completion';
+import {completeWithMove} from '../signing/write_off_move';
 import {Child, h} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
 import {alertBox} from '../ui/status';
@@ -16,24 +17,24 @@ import {entriesOf, textOf} from './controls';
 import {FormContext} from './form_context';
 
 /// The warnings about the sources. Most others concern the fields that a preview omits.
-const previewWarnings = ['ambiguous', 'unknown_origin', 'other_traders_lots', 'small_lots_skipped'];
+const previewWarnings =
+    ['ambiguous', 'unknown_origin', 'other_traders_lots', 'own_production', 'small_lots_skipped', 'write_off_moved'];
 
 async function previewOf({ledger, countries, names, stock}: FormContext, outline: Fields): Promise<Child> {
   const origin = await stock.sharedOrigin(entriesOf(outline['sources']).map(({number}) => textOf(number))) ?? '';
   const given = Object.fromEntries(Object.entries({...outline, origin}).filter(([, value]) => value !== ''));
-  const [completed] = await complete(ledger, [given]);
+  const [completed] = await (given['allocated'] ? completeWithMove : complete)(ledger, [given]);
   if (!completed) return null;
   const {event, allocation, refusal, warnings, assessment} = completed;
   const lots = allocation && allocationCard(allocation, {participants: countries, companies: names});
+  const notes =
+      warnings.filter(({code}) => previewWarnings.includes(code)).map(({text}) => alertBox('attention', text));
   // Any other refusal is about a field that the preview omits, such as the price.
   if (refusal && event['allocated'] && ['carats', 'allocated'].includes(refusal.field))
-    return [alertBox('blocked', h('p', {class: 'remark'}, refusalWith(refusal, allocation).message)), lots];
+    return [alertBox('blocked', h('p', {class: 'remark'}, refusalWith(refusal, allocation).message)), lots, notes];
   const list = statedOrigins(event, countries);
   const origins = list && alertBox('progress', translate('origin_derived', {list}));
-  return [
-    lots, warnings.filter(({code}) => previewWarnings.includes(code)).map(({text}) => alertBox('attention', text)),
-    event['action'] === 'cert.issue' ? [origins, concernPanel(assessment, countries)] : null
-  ];
+  return [lots, notes, event['action'] === 'cert.issue' ? [origins, concernPanel(assessment, countries)] : null];
 }
 
 export interface SourcePreview {

@@ -116,8 +116,9 @@ export class Sources {
   async read(answers: Answers): Promise<Fields[]> {
     await this.context.stock.load(this.numbers());
     this.lines.dropEmpty(0);
+    const movable = await Promise.all(this.lines.all.map((line) => this.mayNeedMove(line)));
     const errorsBefore = answers.errors.length;
-    const sources = this.lines.all.map((line) => this.readLine(answers, line));
+    const sources = this.lines.all.map((line, at) => this.readLine(answers, line, movable[at]));
     const [goods, drawn] = [this.goodsWeight(), this.drawn()];
     if (sources.length === 0) {
       answers.reject(this.element, translate('sources_missing'));
@@ -128,8 +129,16 @@ export class Sources {
     return sources;
   }
 
-  private readLine(answers: Answers, line: SourceLine): Fields {
-    const left = this.availableFrom(line);
+  /// Returns true if a line overdraws a lot that has write-offs. The node then decides whether those can be moved.
+  private async mayNeedMove(line: SourceLine): Promise<boolean> {
+    const {ledger, isTrader} = this.context;
+    const weight = amountIn(line.controls.weight_centicarats.value) ?? 0n;
+    if (isTrader || weight <= (this.availableFrom(line) || weight)) return false;
+    return (await ledger.table('write_offs_sources', {number: sourceOf(line), limit: 1})).rows.length > 0;
+  }
+
+  private readLine(answers: Answers, line: SourceLine, mayOverdraw = false): Fields {
+    const left = mayOverdraw ? undefined : this.availableFrom(line);
     const usable = (text: string) => {
       const source = parseSource(text);
       if (this.lines.all.find((other) => sourceOf(other) === source) !== line)

@@ -8,6 +8,7 @@ import {Fields, hundredths} from '../proof/wire';
 import {Names} from '../records/correction_changes';
 import {originsText, territoryName} from '../records/origins';
 import {Child, h} from '../ui/dom';
+import {explanationOf} from '../ui/explanation';
 import {card} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
 import {amount, carats, day, translate, translateCount} from '../words/words';
@@ -37,7 +38,9 @@ export function refusalWith(refusal: RefusalJson, allocation: Allocation|undefin
   const weights = {missing: weightOf(allocation.shortfall_carats), weight: weightOf(allocation.taken_carats)};
   if (reason === 'TOO_COSTLY') return new Refusal(reason, field, translate('allocation_too_many', weights));
   const isShort = reason === 'SOURCE_OVERDRAWN' && centicarats(allocation.shortfall_carats) > 0;
-  return isShort ? new Refusal(reason, field, translate('allocation_short', weights)) : refusalFrom(refusal);
+  // Only the node's message names the write-offs that stand in the way.
+  const detail = explanationOf(refusal).corrections?.length ? `\n${refusal.message}` : '';
+  return isShort ? new Refusal(reason, field, translate('allocation_short', weights) + detail) : refusalFrom(refusal);
 }
 
 function lotCell(lot: AllocatedLot, {participants, companies}: Names): Child {

@@ -64,11 +64,12 @@ export interface Completed {
   onLedger: boolean;
   correction?: Correction|undefined;  ///< set by a dry run: the event's correction as it would be afterwards
   encrypted?: {value: Fields, seed: string, withoutSupplements: boolean}|
-      undefined;                                    ///< not checked yet; see encryption.ts
-  first?: {value: Fields, seed: string}|undefined;  ///< the same for a receipt's first delivery
-  allocation?: Allocation|undefined;                ///< set if the node chose the sources, or tried to
-  plan?: RowPlan|undefined;                         ///< set for a row of a register
-  record?: Completed|undefined;                     ///< the event that must record the row's printed certificate first
+      undefined;                                             ///< not checked yet; see encryption.ts
+  first?: {value: Fields, seed: string}|undefined;           ///< the same for a receipt's first delivery
+  allocation?: Allocation|undefined;                         ///< set if the node chose the sources, or tried to
+  move?: {events: Fields[], warnings: Warning[]}|undefined;  ///< see write_off_move.ts
+  plan?: RowPlan|undefined;                                  ///< set for a row of a register
+  record?: Completed|undefined;  ///< the event that must record the row's printed certificate first
 }
 /// One event in the node's JSON response.
 type CompletedJson = Omit<api.CompletedEvent, 'record'|'event'|'plaintext'|'concerns'>&Partial<Assessment>&
@@ -148,6 +149,7 @@ function completedFrom(sent: Fields, response: CompletedJson, row?: RowDetails):
     first: response.first_seed ? {value: event['first_value'] as Fields, seed: response.first_seed} : undefined,
     correction: response.correction,
     allocation: response.allocation,
+    move: response.move && {events: response.move.events as Fields[], warnings: response.move.doubts.map(warningFrom)},
     plan: response.plan,
     record: response.record && completedFrom(row?.record ?? {}, response.record),
   };

@@ -33,6 +33,7 @@ import {hasNewConcerns, Reviewed} from './reassessment';
 import {reportNewConcern, showReview} from './review_step';
 import {Submission} from './submission';
 import {PrivateText, savePrivateText, withoutPrivateText} from './unpublished_texts';
+import {completeWithMove, moveLength} from './write_off_move';
 
 export interface ReviewOptions {
   /// What must happen once the events are on the ledger, even if the user learns that only after a reload.
@@ -94,11 +95,11 @@ async function prepare(
   if (typed.length === 0) return [];
   for (const event of typed) checkReason(schema, event);
   const sent = await Promise.all(typed.map((event) => withoutPrivateText(ledger, event)));
-  const all =
-      await complete(ledger, sent.map(({event}) => event), {hasConsigneeName, isDryRun: typed.some(mayCorrect)});
+  const all = await completeWithMove(
+      ledger, sent.map(({event}) => event), {hasConsigneeName, isDryRun: typed.some(mayCorrect)});
   if (all.length !== typed.length) throw new Refusal('UNAVAILABLE', '', translate('no_answer'));
   const check = new EncryptionCheck(ledger);
-  return Promise.all(all.map(async(completed, at): Promise<Prepared> => {
+  const prepared = await Promise.all(all.map(async(completed, at): Promise<Prepared> => {
     const {correction, allocation, onLedger, refusal} = completed;
     // The usual advice for this refusal, to take the next number, would count the shipment twice.
     const recorded = completed.warnings.find(({code}) => code === 'recorded_export');
@@ -139,12 +140,16 @@ async function prepare(
       text
     };
   }));
+  return [...(all[0]?.move?.events ?? []).map((event) => prepareExact(schema, event)), ...prepared];
+}
+
+function prepareExact(schema: Schema, event: Fields): Prepared {
+  return {kind: eventKind(schema, event), event, signed: event, warnings: []};
 }
 
 function prepareAttachment(schema: Schema, attachment: Attachment): Prepared {
-  const event = additionOf(attachment);
   const warnings = [audienceWarning(attachment)];
-  return {kind: eventKind(schema, event), event, signed: event, card: attachmentCard(attachment), warnings};
+  return {...prepareExact(schema, additionOf(attachment)), card: attachmentCard(attachment), warnings};
 }
 
 function mayDryRun(ledger: Ledger): boolean {
@@ -180,11 +185,13 @@ async function dryRun(ledger: Ledger, all: Prepared[]): Promise<{records: Record
 async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}: ReviewOptions): Promise<Child> {
   const [schema, known, companies, {records}] =
       await Promise.all([ledger.schema(), localizedNames(ledger), loadCompanyNames(ledger), dryRun(ledger, all)]);
-  return all.map(({kind, event, signed, shown = event, card: ownCard, reviewed}) => {
+  const moved = moveLength(all.map(({event}) => event));
+  const cards = all.map(({kind, event, signed, shown = event, card: ownCard, reviewed}, at) => {
     if (ownCard) return ownCard;
     const state = stateAfter(event, records);
     const table =
         eventTable(schema, kind, shown, withOriginNames(known, shown), (trader) => companies.ofTrader(trader));
+    if (at < moved) return [h('h2', {class: 'pad'}, actionLabel(kind.name)), table];
     const after =
         state ? [h('span', {class: 'soft'}, translate('status_after_signing')), stateTag(String(state))] : null;
     const fields = reviewed?.correction ? h('details', {class: 'card signed-fields'},
@@ -196,6 +203,10 @@ async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}
       valueField in signed ? alertBox('done', translate('encryption_checked')) : null
     ];
   });
+  const summary = h('summary', {class: 'pad'}, translate('write_off_move_fields'));
+  return [
+    cards.slice(moved), moved > 0 ? h('details', {class: 'card signed-fields'}, summary, cards.slice(0, moved)) : null
+  ];
 }
 
 /// Renders the concerns of the events' certificates. Throws Refusal.
@@ -238,7 +249,7 @@ function placedRefusal(ledger: Ledger, schema: Schema, events: Fields[], error: 
 async function reviewPrepared(
     ledger: Ledger, all: Prepared[], options: ReviewOptions, place?: HTMLElement,
     prepareAgain?: () => Promise<Prepared[]>): Promise<void> {
-  const [first] = all;
+  const first = all[moveLength(all.map(({event}) => event))];
   if (!first) return;
   const reviewed = all.flatMap((one) => one.reviewed ?? []);
   const shownWarnings = reviewed.flatMap(({warnings}) => warnings.map(warningId));
@@ -261,10 +272,11 @@ async function reviewPrepared(
   const isDryRun = all.some(({event}) => mayCorrect(event));
   const send = async (progress: Progress) => {
     if (prepareAgain && !submission.isUnanswered &&
-        await hasNewConcerns(ledger, reviewed, {hasConsigneeName, isDryRun})) {
+        await hasNewConcerns(ledger, reviewed, {hasConsigneeName, isDryRun}, completeWithMove)) {
       const again = await prepareAgain();
       await reviewPrepared(ledger, again, options, step, prepareAgain);
-      const hasSameLots = drawsOf(first.reviewed?.allocation) === drawsOf(again[0]?.reviewed?.allocation);
+      const hasSameLots =
+          drawsOf(first.reviewed?.allocation) === drawsOf(again.find((one) => one.reviewed)?.reviewed?.allocation);
       return reportNewConcern(step, hasSameLots ? 'concerns_arose' : 'allocation_changed');
     }
     if (!submission.isUnanswered) await options.beforeSigning?.();
@@ -332,6 +344,6 @@ export function reviewEvent(ledger: Ledger, typed: Fields, options: ReviewOption
 export async function reviewExactEvents(
     ledger: Ledger, events: Fields[], options: ReviewOptions, place?: HTMLElement): Promise<void> {
   const schema = await ledger.schema();
-  const all = events.map((event) => ({kind: eventKind(schema, event), event, signed: event, warnings: []}));
+  const all = events.map((event) => prepareExact(schema, event));
   await reviewPrepared(ledger, all, options, place);
 }

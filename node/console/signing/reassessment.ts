@@ -23,11 +23,11 @@ const effectOf = (one?: Correction) => JSON.stringify(one && [one.id, one.state,
 /// Returns true if the node now finds a stop, a check or a warning that the review did not show, or another effect of a
 /// correction, or if it now allocates other lots. The caller must then
 /// show a new review, and sign nothing. Do not call it before resending signed events, because they may have caused the
-/// concern themselves. `options` must be those of the review. Throws Refusal.
+/// concern themselves. `options` and `completeAll` must be those of the review. Throws Refusal.
 export async function hasNewConcerns(
-    ledger: Ledger, all: Reviewed[], options: CompletionOptions = {}): Promise<boolean> {
+    ledger: Ledger, all: Reviewed[], options: CompletionOptions = {}, completeAll = complete): Promise<boolean> {
   for (const some of batches(all, ({event}) => jsonBytesOf(event), requestBytesMax, requestEventsMax)) {
-    const completed = await complete(ledger, some.map(({event}) => event), options);
+    const completed = await completeAll(ledger, some.map(({event}) => event), options);
     const hasNew = ({assessment, warnings, correction, allocation}: Reviewed, at: number) => {
       if (allocation && drawsOf(allocation) !== drawsOf(completed[at]?.allocation)) return true;
       if (correction && effectOf(correction) !== effectOf(completed[at]?.correction)) return true;

@@ -11,6 +11,7 @@ import {envelopeIdOf, envelopeIn} from '../proof/envelope';
 import {Fields, fromHex, Schema} from '../proof/wire';
 
 import {FollowUp} from './follow_up';
+import {moveLength} from './write_off_move';
 
 /// The same as for saved input, so that no form outlives the record of its signature.
 const keptDaysMax = 30;
@@ -48,9 +49,10 @@ export function entryOf(envelope: Uint8Array, {action, number, id}: Fields): Ent
   return {envelope, action: String(action), subject: String(number ?? id ?? '')};
 }
 
-/// Returns the entry's first event, as it was signed.
+/// Returns the entry's first event after any move of write-offs, as it was signed.
 export function firstEventOf(schema: Schema, {envelope}: Entry): Fields {
-  return decodeEvent(schema, envelopeIn(envelope)['events'][0]);
+  const events = envelopeIn(envelope)['events'].map((event: Uint8Array) => decodeEvent(schema, event));
+  return events[moveLength(events)] ?? {};
 }
 
 /// Stores the signature or replaces its earlier copy. Returns false if it could be kept only in memory.

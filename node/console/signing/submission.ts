@@ -11,13 +11,14 @@ import {FollowUp, reserveFor} from './follow_up';
 import {ResendCheck} from './resend_check';
 import {closeSignature, decidedOutcomes} from './settlement';
 import {dropSignature, entryOf, keepSignature, Signature} from './signature_store';
+import {moveLength} from './write_off_move';
 
 /// Signs an envelope for each list of events, and stores them. Close or drop the signature once all have an outcome.
 /// `all` must not be empty.
 export async function signAndKeep(
     ledger: Ledger, all: Fields[][], followUp: FollowUp, page?: string): Promise<Signature> {
   const envelopes = await signWithoutPrices(ledger, all);
-  const entries = envelopes.map((envelope, at) => entryOf(envelope, all[at]?.[0] ?? {}));
+  const entries = envelopes.map((envelope, at) => entryOf(envelope, all[at]?.[moveLength(all[at] ?? [])] ?? {}));
   const signature = {id: envelopeIdOf(envelopes[0] as Uint8Array), signedMs: Date.now(), entries, followUp, page};
   await keepSignature(ledger, signature);
   return signature;

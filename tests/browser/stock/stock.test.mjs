@@ -282,6 +282,36 @@ test('the write-offs of one day are listed newest first, also on the page of the
     assert.match(await officer.open(page), /AE-A\s[^]*AE-C\s[^]*AE-B\s/);
 });
 
+test('a re-export moves the allocated write-off that took its lot, with one signature', async () => {
+  const polished = {action: 'stock.write_off', id: 'AE-APRIL', kind: 'polished', trader, allocated: true};
+  send('AE', {...polished, carats: '15.00', sources: [{number: 'ADDED-AE', carats: '15.00'}]});
+  const sourcesNow = async () =>
+      (await rowsAt(node, 'written_off?cancelled=0&weight_centicarats=1500')).map(({sources}) => sources);
+  const startReexport = async (carats) => {
+    await officer.open('stock');
+    await browser.click(`#balances [href$="reexport=${trader}"]`);
+    await fillCertificate(browser, {...shipment, carats});
+  };
+  await officer.signIn('AE');
+  await startReexport('10');
+  await browser.choose('source_method', 'named');
+  await browser.click('[data-source="ADDED-AE"]');
+  await officer.fill({'sources[0].weight_centicarats': '10'});
+  await browser.press('Continue');
+  await browser.see('Signing also moves the write-off AE-APRIL');
+  await officer.assertAccessible('the review of a move');
+  await sign('Certificate details');
+  assert.deepEqual(await sourcesNow(), [`ADDED-AE:9.00; ${oldest}:6.00`]);
+
+  await startReexport('9');
+  await allocate('Angola');
+  await browser.see('Signing also moves the write-off');
+  await browser.press('Continue');
+  await browser.find('.review .allocation');
+  await sign('Certificate details');
+  assert.deepEqual(await sourcesNow(), [`${oldest}:15.00`]);
+});
+
 test('a phone in Arabic breaks neither a total nor a lot’s number', async () => {
   await browser.setWidth(360);
   await officer.open('stock');

@@ -79,6 +79,13 @@ export const stockTexts = {
       'The certificate keeps the lots that still match, and any further weight is allocated. You see the changes ' +
       'before you sign.',
   doubt_lots_left_out: 'The allocation leaves out {carats} ct that are stopped or blocked: {lots}.',
+  doubt_own_production:
+      'Your country’s own production is not in the ledger’s stock, which has only imports and declared lots. Enter ' +
+      'only the share of the goods that came from those.',
+  doubt_write_off_moved:
+      'Signing also moves the write-off {id} ({carats} ct on {date}) from {from} to {to}. Its weight, date and ' +
+      'trader stay the same.',
+  write_off_move_fields: 'Show the entries that move the write-offs',
   doubt_small_lots_skipped: 'A certificate can list at most {limit} lots, so the smallest lots were skipped.',
   doubt_other_traders_lots:
       '{carats} ct come from lots that other traders imported ({owners}). Check that {trader} bought these goods.',
