@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "node/facts/concerns/concern.h"
+#include "node/prepare/stock/allocation.h"
 #include "node/prepare/warnings/connection_warnings.h"
 #include "node/prepare/warnings/price_warnings.h"
 #include "node/prepare/warnings/receipt_warnings.h"
@@ -103,6 +104,7 @@ constexpr auto kFindingRules = [] {
       {kOpeningStock,           {kWarn,   kWarn,   kAsk,    kAsk}},
       {kOpeningLot,             {kWarn,   kWarn,   kStop,   kStop},   may_count_twice},
       {kOpeningLot,             {kWarn,   kWarn,   kAsk,    kAsk}},
+      {kOwnProduction,          {kWarn,   kWarn,   kAsk,    kAsk}},
       // Released difference: a program may report broken seals by omitting the flag.
       {kSealsUnconfirmed,       {kAvoid,  kWarn,   kAvoid,  kAvoid}},
       {"held",                  {kWarn,   kWarn,   kStop,   kStop},   ends_hold},

@@ -41,7 +41,7 @@ std::vector<EventWarning> warnings_about(const Allocation& allocation) {
          {{"limit", kRepeatedMax}},
          absl::StrCat("A certificate can have at most ", kRepeatedMax,
                       " sources, so the smallest of the old lots stay in stock, and newer ones are taken.")});
-  if (!allocation.producer.empty() && !allocation.refusal)
+  if (!allocation.producer.empty())
     warnings.push_back({kOwnProduction, {{"party", allocation.producer}}, own_production_advice(allocation.producer)});
   return warnings;
 }

@@ -54,6 +54,8 @@ def later_delivery(number, usd):
 
 def export(number="IN-0000001", **fields):
     usual = {"importer": "NA", "basis": "production", "origin": "IN", "exporter_trader": "IN-TRADER-01"}
+    if "origins" in fields:
+        del usual["origin"]
     return step("cert.issue", number, **usual | goods("10.00", "5000.00") | fields)
 
 
@@ -98,6 +100,7 @@ CASES = [
         export(basis="reexport", origin="BW", allocated=True),
         fields={"sources": [{"number": "BW-0000002", "carats": "10.00"}]},
     ),
+    Case("own stones", [], export(basis="reexport", origins=["BW", "IN"], allocated=True), "own_production"),
     Case("too little stock", [], export(basis="reexport", origin="NA", allocated=True), "", REFUSED, REFUSED),
     Case("an unknown certificate", [], receipt("BW-0000999"), "", REFUSED, REFUSED),
     batch_stop("a price in a reason", [], receipt("BW-0000001", cause="invoice of USD 48250"), "price_in_text"),
