@@ -18,7 +18,6 @@
 #include "cli/commands/commands.h"
 #include "cli/event/corrections/correction_listing.h"
 #include "cli/event/corrections/correction_text.h"
-#include "cli/event/current_parameters.h"
 #include "cli/event/key_review.h"
 #include "cli/event/referenced_records.h"
 #include "cli/event/value_display.h"
@@ -40,6 +39,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/corrected_fields.h"
+#include "node/facts/parameters.h"
 #include "node/ledger/transaction.h"
 #include "node/tables/named_cells.h"
 #include "proto/base/assert.h"
@@ -84,7 +84,9 @@ std::vector<std::string> fetch_record_notes(const Context& context, const Client
   const auto status = recent_status_of_any_node(config, context.timeout_ms());
   if (!status) return {};
   const TimeMs now{status->ledger_time_ms()};
-  const auto parameters = current_parameters(context, config, now);
+  const auto parameters = state_of_any_node(config, context.timeout_ms()).read([&](const StateReader& state) {
+    return facts::parameters_in_force(state, now);
+  });
   if (!parameters) return {};
   // A reader that may not see these records still gets the other notes.
   v1::ParticipantRecord importer;

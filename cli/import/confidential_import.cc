@@ -175,14 +175,6 @@ Result<Result<Encrypted>> ConfidentialImport::prepare(const Signer& signer, Time
   return Result<Result<Encrypted>>(std::in_place, std::move(hidden));
 }
 
-Result<void> ConfidentialImport::check_completed(const std::string& party, const v1::Event& completed,
-                                                 const boost::json::object& typed) {
-  Signer signer;
-  signer.party = party;
-  if (!concerns_review_text(completed)) TRY(prepare(signer, {}, completed, typed));
-  return {};
-}
-
 bool ConfidentialImport::is_price_unknown(const std::string& party, const v1::Event& event) {
   if (!has_plaintext_price(event)) return false;
   const auto certificate = completion_.certificate(party, event_certificate_number(event));

@@ -65,10 +65,7 @@ class ConfidentialImport {
   /// the event, with the reason that the rules give for plaintext. The outer error comes from the nodes or the disk, or
   /// from a node that contradicts the proofs. `typed` has the fields that the event's line states.
   Result<Result<prepare::Encrypted>> prepare(const Signer& signer, TimeMs ledger_time, const v1::Event& event,
-                                             const boost::json::object& typed = {{"usd", true}, {"importer", true}});
-
-  /// Fails like prepare::check_filled_importer(), or with the errors of the nodes. Call it before prepare().
-  Result<void> check_completed(const std::string& party, const v1::Event& completed, const boost::json::object& typed);
+                                             const boost::json::object& typed);
 
   /// Returns the line that is about to be handled for the offset 0, and then the later ones. Returns null at the end.
   using UpcomingLine = std::function<const registers::ImportLine*(std::size_t offset)>;

@@ -212,12 +212,11 @@ Result<std::optional<std::string>> NodeClient::value(const std::string& key) {
   return std::unexpected(result.error());
 }
 
-Result<StateChanges> NodeClient::values(const std::string& prefix) {
-  constexpr std::uint32_t kPageSize = 1'000;
+Result<StateChanges> NodeClient::values(const std::string& prefix, std::uint32_t page_size) {
   StateChanges values;
   std::string page_token;
   do {
-    TRY_ASSIGN(auto page, list(prefix, page_token, kPageSize));
+    TRY_ASSIGN(auto page, list(prefix, page_token, page_size));
     for (auto& item : *page.mutable_items())
       values.emplace(std::move(*item.mutable_key()), std::move(*item.mutable_value()));
     page_token = page.next_page_token();

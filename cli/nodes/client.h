@@ -20,6 +20,8 @@
 namespace kimberlite::cli {
 
 inline constexpr int kResponseBytesMax = 64 * 1024 * 1024;
+/// The most records in one page of a listing.
+inline constexpr std::uint32_t kListedRecordsMax = 1'000;
 
 class NodeClient {
  public:
@@ -47,7 +49,7 @@ class NodeClient {
   /// Returns the serialized record for `key`, or nullopt if the ledger has none.
   Result<std::optional<std::string>> value(const std::string& key);
   /// Returns all serialized records whose keys start with `prefix`.
-  Result<StateChanges> values(const std::string& prefix);
+  Result<StateChanges> values(const std::string& prefix, std::uint32_t page_size = kListedRecordsMax);
   Result<v1::ListStateResponse> list(const std::string& prefix, const std::string& page_token, std::uint32_t page_size);
   /// `with_related` requests StateProof.related.
   Result<v1::StateProof> prove(const std::string& key, bool with_related = false);

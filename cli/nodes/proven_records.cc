@@ -19,6 +19,19 @@ Result<ProvenRecord> prove_at_node(NodeClient& node, const GenesisDocument& gene
   return verify_fetched_proof(serialize_canonical(proof), genesis, key, node.address().grpc);
 }
 
+/// Returns true if some node responds, and all that do report that the network has no final block.
+bool is_before_first_block(const ClientConfig& config, std::int64_t timeout_ms) {
+  const auto has_block = [&](const NodeAddress& node) -> Result<bool> {
+    TRY_ASSIGN(const auto status, NodeClient(node, timeout_ms).checked_status(config.chain_id));
+    return status.final_height() > 0;
+  };
+  const auto rank = [](const Result<bool>& result) {
+    if (!result) return 2;
+    return *result ? kDefinite : 1;
+  };
+  return !try_nodes<bool>(config.nodes, {{NodePort::kGrpc, timeout_ms}, has_block, rank}).value_or(true);
+}
+
 }  // namespace
 
 Result<ProvenRecord> verify_fetched_proof(std::string bytes, const GenesisDocument& genesis, const std::string& key,
@@ -53,18 +66,6 @@ Result<void> fetch_proven_records(const ClientConfig& config, const GenesisDocum
                                   const std::function<bool(const std::string& key, ProvenRecord record)>& visit) {
   const auto prove = [&](NodeClient& node, const std::string& key) { return prove_at_node(node, genesis, key); };
   return call_for_each_key<ProvenRecord>(config, timeout_ms, keys, prove, visit);
-}
-
-bool is_before_first_block(const ClientConfig& config, std::int64_t timeout_ms) {
-  const auto has_block = [&](const NodeAddress& node) -> Result<bool> {
-    TRY_ASSIGN(const auto status, NodeClient(node, timeout_ms).checked_status(config.chain_id));
-    return status.final_height() > 0;
-  };
-  const auto rank = [](const Result<bool>& result) {
-    if (!result) return 2;
-    return *result ? kDefinite : 1;
-  };
-  return !try_nodes<bool>(config.nodes, {{NodePort::kGrpc, timeout_ms}, has_block, rank}).value_or(true);
 }
 
 std::optional<std::string> founding_record(const GenesisDocument& genesis, const std::string& key) {

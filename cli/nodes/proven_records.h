@@ -42,10 +42,6 @@ Result<void> fetch_proven_records(const ClientConfig& config, const GenesisDocum
                                   std::span<const std::string> keys,
                                   const std::function<bool(const std::string& key, ProvenRecord record)>& visit);
 
-/// Returns true if some node responds, and all that do report that the network has no final block. No proof exists
-/// then, and the genesis document is the current state.
-bool is_before_first_block(const ClientConfig& config, std::int64_t timeout_ms);
-
 /// Returns the record as the genesis document defines it, or nullopt if it defines none.
 std::optional<std::string> founding_record(const GenesisDocument& genesis, const std::string& key);
 

@@ -11,7 +11,6 @@
 
 #include "cli/nodes/client.h"
 #include "proto/base/error.h"
-#include "proto/state/state_reader.h"
 
 namespace kimberlite::cli {
 
@@ -28,8 +27,5 @@ using UpcomingIds = std::function<std::vector<std::string>(const std::string& id
 /// Requests all keys concurrently. Fails if the first key cannot be read, and omits other keys that cannot.
 /// REQUIRES: `keys` has between 1 and kRecordBatchMax entries.
 Result<RecordBatch> read_record_batch(NodeClient& node, std::span<const std::string> keys);
-
-/// Returns all records whose keys start with `prefix`, kRecordBatchMax at a time. Fails with the errors of the node.
-Result<StateChanges> list_in_batches(NodeClient& node, const std::string& prefix);
 
 }  // namespace kimberlite::cli

@@ -30,10 +30,8 @@ class RemoteState {
   /// Fetches all records whose keys start with `prefix`. Returns nullopt on failure.
   using List = std::function<std::optional<StateChanges>(const std::string& prefix)>;
 
-  enum class Series : std::uint8_t { kNotPrefetched };
-
   /// If `list` is empty, the state has no lister().
-  explicit RemoteState(Fetch fetch, List list = {}, Series = {}) : records_(std::move(fetch), std::move(list)) {}
+  explicit RemoteState(Fetch fetch, List list = {}) : records_(std::move(fetch), std::move(list)) {}
 
   /// Calls the callback `read(const StateReader&)` and returns its result. If a fetch fails, aborts the callback and
   /// returns the error, so that an offline node is not mistaken for a missing record. Fails with MALFORMED if a fetched

@@ -341,7 +341,7 @@ Result<RecordBatch> Submitter::record_batch(std::span<const std::string> keys, s
 }
 
 std::optional<StateChanges> Submitter::records(const std::string& prefix, std::string_view party) {
-  return listed(read(party, [&](NodeClient& node) { return list_in_batches(node, prefix); }));
+  return listed(read(party, [&](NodeClient& node) { return node.values(prefix, kRecordBatchMax); }));
 }
 
 }  // namespace kimberlite::cli

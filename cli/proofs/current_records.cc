@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "node/facts/concerns/related_records.h"
+#include "node/facts/state_view.h"
 #include "proto/log/tile_path.h"
 #include "proto/state/outside_signatures.h"
 #include "proto/state/state_reader.h"
@@ -81,15 +82,6 @@ class PinnedLogTiles final : public TileSource {
   const SignedLog& log_;
 };
 
-class ReplayedStateReader final : public StateReader {
- public:
-  explicit ReplayedStateReader(const DiskMap& state) : state_(state) {}
-  [[nodiscard]] std::optional<std::string> get(std::string_view key) const override { return state_.find(key); }
-
- private:
-  const DiskMap& state_;
-};
-
 class CurrentRecordSink final : public AuditSink {
  public:
   explicit CurrentRecordSink(const VerifiedFile& file) : file_(file) {}
@@ -100,7 +92,7 @@ class CurrentRecordSink final : public AuditSink {
   }
   void set_recoveries(std::vector<Recovery> /*recoveries*/) override {}
   void set_final_state(const DiskMap& state) override {
-    const ReplayedStateReader reader(state);
+    const facts::StateView reader([&](std::string_view name) { return state.find(name); });
     std::set<std::string> keys = facts::related_to_certificate(reader, records_.block_time, file_.proven.key,
                                                                [](const auto&, const auto&) { return true; });
     if (file_.evidence)

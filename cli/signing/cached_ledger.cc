@@ -53,8 +53,7 @@ CachedLedger::CachedLedger(LedgerBackend& backend, UsualFiguresLookup usual_of, 
             return records;
           }),
       state_([this](const std::string& key) { return read_ahead_.fetch(key); },
-             [this](const std::string& prefix) { return read_ahead_.list(prefix); },
-             RemoteState::Series::kNotPrefetched),
+             [this](const std::string& prefix) { return read_ahead_.list(prefix); }),
       usual_of_(std::move(usual_of)) {}
 
 void CachedLedger::note_fetched(std::chrono::steady_clock::time_point started) {

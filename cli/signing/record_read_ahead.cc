@@ -14,7 +14,7 @@ constexpr std::size_t kBlockDigits = 2;
 
 RecordReadAhead::RecordReadAhead(NodeClient& node)
     : fetch_([&node](std::span<const std::string> keys) { return read_record_batch(node, keys); }),
-      list_([&node](const std::string& prefix) { return listed(list_in_batches(node, prefix)); }) {}
+      list_([&node](const std::string& prefix) { return listed(node.values(prefix, kRecordBatchMax)); }) {}
 
 Result<std::optional<std::string>> RecordReadAhead::fetch(const std::string& key) {
   const auto* const prefix =

@@ -14,20 +14,6 @@
 
 namespace kimberlite::prepare {
 
-/// Returns an envelope with the event as if `key` had signed it for `party`, which only a dry run may use. Fails with
-/// the error of a malformed event.
-inline Result<EnvelopePtr> unsigned_envelope(const std::string& chain_id, const std::string& party,
-                                             const PublicKey& key, TimeMs not_after, const v1::Event& event) {
-  auto envelope = std::make_unique<v1::Envelope>();
-  envelope->set_chain_id(chain_id);
-  envelope->set_participant(party);
-  envelope->set_nonce(std::string(kNonceBytes, '\0'));
-  envelope->set_not_after_ms(not_after.value);
-  *envelope->add_events() = event;
-  TRY(check_envelope_shape(*envelope));
-  return std::make_shared<const OpenedEnvelope>(std::string(), Digest{}, key, std::move(envelope));
-}
-
 /// Returns the ledger's verdict on the envelope in `block`. Before `genesis_time` it refuses every envelope, as a node
 /// does, even if the rules version would accept it.
 inline std::expected<ledger::Applied, ledger::Refusal> dry_run(const StateReader& state, const ledger::BlockInfo& block,

@@ -11,6 +11,7 @@
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/rules_view.h"
+#include "node/facts/state_view.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/corrections/signatures.h"
 #include "node/ledger/state_key.h"
@@ -26,19 +27,12 @@
 namespace kimberlite::prepare {
 namespace {
 
-/// The ledger with an earlier copy of one certificate.
-class StateBeforeCorrection final : public StateReader {
- public:
-  StateBeforeCorrection(const StateReader& state, const v1::CertificateRecord& copy) : state_(state), copy_(copy) {}
-
-  [[nodiscard]] std::optional<std::string> get(std::string_view key) const override {
-    return key == ledger::key_of<v1::CertificateRecord>(copy_.number()) ? copy_.SerializeAsString() : state_.get(key);
-  }
-
- private:
-  const StateReader& state_;
-  const v1::CertificateRecord& copy_;
-};
+/// Returns the ledger with an earlier copy of one certificate.
+facts::StateView state_with_copy(const StateReader& state, const v1::CertificateRecord& copy) {
+  return facts::StateView([&state, &copy](std::string_view key) {
+    return key == ledger::key_of<v1::CertificateRecord>(copy.number()) ? copy.SerializeAsString() : state.get(key);
+  });
+}
 
 bool answers_proposal(const v1::Event& event) {
   return event.other().Is<v1::CorrectSign>() || event.other().Is<v1::CorrectReject>();
@@ -127,7 +121,7 @@ bool may_have_entry(const StateReader& state, const v1::CertificateRecord& certi
     return std::ranges::count(certificate.supplements(), event.receipt_supplement().id()) > 0;
   // The certificate has only the sums of a receipt and its supplements.
   if (event.has_receipt_confirm() && !certificate.supplements().empty()) return true;
-  const EarlierEvent earlier = find_on_ledger(StateBeforeCorrection(state, certificate), event, party);
+  const EarlierEvent earlier = find_on_ledger(state_with_copy(state, certificate), event, party);
   return std::ranges::all_of(earlier.comparison.differences, [](const Difference& difference) {
     return difference.field == "body" || difference.field.ends_with("cause");
   });
@@ -250,8 +244,7 @@ LineMatch CorrectedLines::match_entry(const StateReader& state, const Correction
     const v1::CertificateRecord& before = correction.before().certificate();
     was_entered = was_entered || correction.before().has_licence() || may_have_entry(state, before, party, event);
     const bool is_undone = was_entered && undoes_kind_of(correction, event);
-    if (is_in_file(correction) &&
-        (is_undone || find_on_ledger(StateBeforeCorrection(state, before), event, party).is_same()))
+    if (is_in_file(correction) && (is_undone || find_on_ledger(state_with_copy(state, before), event, party).is_same()))
       return {.is_on_ledger = true};
     if (is_undone && !is_entered_again(state, correction, event)) return reject_as_corrected(correction);
   }
