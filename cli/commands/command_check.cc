@@ -230,8 +230,7 @@ bool was_corrected_since(const PrintedCode& code, const Result<LedgerReport>& re
 CommandResult check_revision(const Context& context, const std::string& typed_number,
                              const std::string& typed_revision) {
   const auto config = load_client_config(context.options);
-  const std::string number =
-      parse_typed_id(config ? padded_if_recorded(*config, context.timeout_ms(), typed_number) : typed_number).number;
+  const std::string number = parse_typed_id(resolve_typed_number(context, typed_number)).number;
   if (number.empty())
     return context.report({Reason::MALFORMED_NUMBER, "CODE", invalid_number_message(typed_number)}, ExitCode::kUsage);
   TRY_ASSIGN(const auto revision, as_usage_error(facts::parse_revision(typed_revision)));

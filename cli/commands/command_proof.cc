@@ -8,7 +8,6 @@
 
 #include "cli/commands/commands.h"
 #include "cli/custody/evidence_file.h"
-#include "cli/custody/number_spelling.h"
 #include "cli/event/value_display.h"
 #include "cli/home/files.h"
 #include "cli/nodes/any_node.h"
@@ -172,7 +171,7 @@ CommandResult prove(const Context& context, const ProveOptions& options) {
   // Do not check which network the node serves, because the proof is verified against the genesis document anyway.
   config.chain_id.reset();
   TRY_ASSIGN(const auto genesis, as_usage_error(load_home_genesis(context.options)));
-  const auto typed = state_key_of(padded_if_recorded(config, context.timeout_ms(), options.key));
+  const auto typed = state_key_of(resolve_typed_number(context, options.key));
   TRY_ASSIGN(const auto key, as_usage_error(typed ? key_to_prove(context, config, *typed) : typed));
   const auto proof = call_any_node(config, context.timeout_ms(),
                                    [&](NodeClient& node) { return node.prove(key, !options.no_related); });
@@ -200,16 +199,17 @@ CommandResult prove(const Context& context, const ProveOptions& options) {
 }
 
 CommandResult prove_custody(const Context& context, const ProveOptions& options) {
-  const auto key = state_key_of(spelling_in_tables(context, options.key));
-  if (!key || !key->starts_with(kProvenCertificate))
+  std::string number = resolve_typed_number(context, options.key);
+  if (const auto key = state_key_of(number); key && key->starts_with(kProvenCertificate))
+    number = key->substr(kProvenCertificate.size());
+  else if (!is_holder_code(number) || parse_typed_id(number).suggestion.empty())  // The node decides on a short number.
     return context.report(Error{Reason::BAD_REQUEST, "NUMBER", "only a certificate has a chain of custody",
                                 "Give its number, such as BW-0002601."},
                           ExitCode::kUsage);
-  const std::string number = key->substr(kProvenCertificate.size());
   TRY_ASSIGN(const auto bytes, fetch_evidence(context, number, !options.no_related));
   const auto evidence = verify_evidence_file(bytes);
   const std::string id = evidence ? evidence->proven.key.substr(kProvenCertificate.size()) : number;
-  if (id != number && printed_number_of(id) != number)
+  if (!facts::may_name(number, id))
     return context.report(Error{Reason::PROOF_INVALID, "key",
                                 "the node returned the evidence for " + id + " instead of " + number,
                                 "Do not trust this node. Choose another one with --node."});

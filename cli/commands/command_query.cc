@@ -225,7 +225,7 @@ void add_all_notes(const std::vector<std::string>& notes, const Assessment& asse
 CommandResult show(const Context& context, const std::string& typed) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   TRY_ASSIGN(auto values, as_usage_error(ValueDisplay::create(context.options, config)));
-  auto key = state_key_of(padded_if_recorded(config, context.timeout_ms(), typed));
+  auto key = state_key_of(resolve_typed_number(context, typed));
   TRY(as_usage_error(key));
   const auto fetch = [&] {
     return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) -> Result<v1::GetStateResponse> {

@@ -18,12 +18,12 @@
 
 #include "cli/commands/commands.h"
 #include "cli/custody/chain_concerns.h"
-#include "cli/custody/number_spelling.h"
 #include "cli/custody/trace_text.h"
 #include "cli/nodes/listed_concerns.h"
 #include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_queries.h"
 #include "cli/nodes/unchecked_totals.h"
+#include "cli/signing/certificate_records.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/display_names.h"
 #include "cli/terminal/table.h"
@@ -193,7 +193,11 @@ Result<void> check_certificate_visible(const Context& context, const TableOption
 /// Returns the id of the recorded certificate that has the printed number `options.subject`. Returns the subject itself
 /// if it was issued on the ledger, or if the reader sees no such record. Fails with BAD_REQUEST if several records fit.
 Result<std::string> history_subject(const Context& context, const TableOptions& options) {
-  if (!is_certificate_number(options.subject)) return options.subject;
+  // A search finds every short number, but the check refuses one that may have lost a digit.
+  if (!is_certificate_id(options.subject) &&
+      !query_tables(context, {.table = std::string(tables::kCheck), .conditions = {{"number", options.subject}}},
+                    options.file))
+    return options.subject;
   const auto found = query_tables(
       context, {.table = std::string(tables::kSearch), .conditions = {{"text", options.subject}}}, options.file);
   if (!found) return options.subject;  // The query for the history reports the error.
@@ -203,8 +207,8 @@ Result<std::string> history_subject(const Context& context, const TableOptions& 
   std::string newest;
   for (const auto& row : found->rows) {
     const std::string& id = row.at(number).text;
-    if (id == options.subject) return id;
-    if (!has_same_serial(id, options.subject)) continue;
+    if (id == parse_typed_id(options.subject).number) return id;
+    if (!facts::may_name(options.subject, id)) continue;
     if (newest.empty()) newest = id;
     if (row.at(state).text != "voided") in_use.push_back(id);
   }
@@ -547,7 +551,8 @@ void add_table_commands(CLI::App& app, Context& context) {
     if (shortcut.table == tables::kTrace) add_trace_options(*command, *options);
     add_options(*command, *options);
     context.on_run(*command, [&context, options, &shortcut]() -> CommandResult {
-      if (shortcut.column == "number") options->subject = spelling_in_tables(context, options->subject, options->file);
+      if (shortcut.column == "number" && options->file.empty())
+        options->subject = resolve_typed_number(context, options->subject);
       if (shortcut.table == "history") {
         TRY_ASSIGN(const auto id, history_subject(context, *options));
         options->subject = id;

@@ -111,7 +111,7 @@ Result<std::set<std::string>> named_certificates(const Context& context, const C
   RemoteState state = state_of_any_node(config, context.timeout_ms());
   std::set<std::string> ids;
   for (const std::string& typed : numbers) {
-    TRY_ASSIGN(const auto key, state_key_of(padded_if_recorded(config, context.timeout_ms(), typed)));
+    TRY_ASSIGN(const auto key, state_key_of(resolve_typed_number(context, typed)));
     const std::string number = key.starts_with(prefix) ? key.substr(prefix.size()) : key;
     TRY_ASSIGN(const auto records, state.read([&](const StateReader& all) { return certificates_named(all, number); }));
     if (records.empty())

@@ -17,7 +17,7 @@ namespace {
 using google::protobuf::FieldDescriptor;
 
 constexpr std::string_view kRecordExample =
-    "record AO-0000123 --origin AO --carats 8.00 --usd 1200.00 --parcels 1 --hs 710231:8.00:1200.00 "
+    "record AO-0000123 --origin AO --carats 8.00 --usd 1200.00 --parcels 1 --hs 710231 "
     "--issue-date 2007-03-01 --importer-trader IN-TRADER-01 --scan-digest scan.pdf";
 
 constexpr std::string_view kProveExample =
@@ -68,7 +68,7 @@ constexpr auto kExamples = std::to_array<std::pair<std::string_view, std::string
     {"motion close", "motion close MO-2007-04 --result adopted"},
     {"issue",
      "issue BW-0002601 --importer IN --basis production --origin BW --carats 8.00 --usd 1200.00 --parcels 1 "
-     "--hs 710231:8.00:1200.00 --exporter-trader BW-TRADER-01 --importer-trader IN-TRADER-01"},
+     "--hs 710231 --exporter-trader BW-TRADER-01 --importer-trader IN-TRADER-01"},
     {"record", kRecordExample},
     {"cert record", kRecordExample},
     {"cert amend-record", "cert amend-record AO-0000123 --carats 8.50 --cause 'the weight was mistyped'"},

@@ -9,6 +9,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "node/prepare/completion.h"
 #include "node/prepare/empty_field.h"
 #include "node/prepare/rows/references.h"
 #include "node/registers/assigned_ids.h"
@@ -21,7 +22,7 @@ namespace {
 
 using google::protobuf::FieldDescriptor;
 
-/// Returns a copy of the event with some fields cleared. A field is cleared if the schema gives it a default and the
+/// Returns a copy of the event with some fields cleared. A field is cleared if completion can fill it in and the
 /// predicate `is_left_out` returns true for it.
 template <typename IsLeftOut>
 v1::Event clear_defaulted_fields(const v1::Event& event, const IsLeftOut& is_left_out) {
@@ -30,7 +31,9 @@ v1::Event clear_defaulted_fields(const v1::Event& event, const IsLeftOut& is_lef
   std::unique_ptr<google::protobuf::Message> message;
   for (int index = 0; index < content->kind->type->field_count(); ++index) {
     const FieldDescriptor& field = *content->kind->type->field(index);
-    if (field_option(field).default_() == v1::FieldOption::NOTHING || !is_left_out(field)) continue;
+    const bool has_default =
+        field_option(field).default_() != v1::FieldOption::NOTHING || prepare::is_day_of_step(field);
+    if (!has_default || !is_left_out(field)) continue;
     if (!message) {
       message.reset(content->message->New());
       message->CopyFrom(*content->message);

@@ -191,7 +191,6 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
 Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const std::string& number) {
   TRY_ASSIGN(const auto session, session_of(user));
   TRY_ASSIGN(auto values, ValueReader::create(session.options, session.config, &genesis_));
-  const std::string typed = parse_typed_id(number).number;
   const bool is_correction = !user.is_restricted() && facts::is_certificate_correction_id(number);
   std::vector<v1::CorrectionRecord> corrections;
   const auto find = [&](const StateReader& state) -> std::optional<v1::CertificateRecord> {
@@ -201,13 +200,14 @@ Result<boost::json::object> LocalValues::opening(const ConsoleUser& user, const 
       corrections = {*correction};
       return correction->after().certificate();
     }
-    const std::vector<std::string> ids = facts::resolve_number(state, typed, user.party);
+    const std::vector<std::string> ids = facts::resolve_number(state, number, user.party);
     auto found = ids.size() == 1 ? ledger::Transaction(state).find<v1::CertificateRecord>(ids.front()) : std::nullopt;
     if (found && !user.is_restricted()) corrections = facts::corrections_to_open(state, *found);
     return found;
   };
   std::optional<v1::CertificateRecord> certificate;
-  if (is_correction || !typed.empty()) {
+  if (const TypedNumber typed = parse_typed_id(number);
+      is_correction || !typed.number.empty() || !typed.suggestion.empty()) {
     TRY_ASSIGN(certificate, call_any_node(session.config, selector_.nodes().timeout_ms, [&](NodeClient& node) {
                  RecordReadAhead records(node);
                  return visible_state(records).read(find);

@@ -65,6 +65,20 @@ std::vector<v1::CertificateRecord> certificates_named(const StateReader& state, 
   return records;
 }
 
+std::string resolve_typed_number(const Context& context, const std::string& typed, std::string_view event) {
+  const auto resolve = [&](const StateReader& state) { return facts::whole_number(state, typed, event); };
+  const auto fetch = [&](const std::string& key) -> Result<std::optional<std::string>> {
+    TRY_ASSIGN(const ClientConfig config, load_client_config(context.options));
+    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
+  };
+  auto number = RemoteState(fetch).read(resolve);
+  if (!number)
+    if (const auto genesis = load_home_genesis(context.options)) number = genesis_records(*genesis).read(resolve);
+  if (!number || number->empty()) return typed;
+  if (*number != parse_typed_id(typed).number) context.err << facts::respelling_notice(typed, *number) << '\n';
+  return *number;
+}
+
 std::string padded_if_recorded(const ClientConfig& config, std::int64_t timeout_ms, const std::string& typed) {
   const TypedNumber parsed = parse_typed_id(typed);
   if (!parsed.number.empty() || parsed.suggestion.empty()) return typed;
@@ -75,7 +89,11 @@ std::string padded_if_recorded(const ClientConfig& config, std::int64_t timeout_
 }
 
 RemoteState genesis_records(const GenesisDocument& genesis) {
-  RemoteState state([](const std::string&) -> Result<std::optional<std::string>> { return std::nullopt; });
+  // Any other list would look complete, although it is outdated.
+  const auto list = [](const std::string& prefix) {
+    return prefix == ledger::key_of<v1::ParticipantRecord>() ? std::optional(StateChanges()) : std::nullopt;
+  };
+  RemoteState state([](const std::string&) -> Result<std::optional<std::string>> { return std::nullopt; }, list);
   state.apply(ledger::genesis_state(genesis));
   return state;
 }

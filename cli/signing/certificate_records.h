@@ -3,11 +3,13 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "cli/home/home.h"
 #include "cli/nodes/client.h"
 #include "cli/nodes/remote_state.h"
+#include "cli/terminal/context.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/error.h"
 #include "proto/genesis/genesis.h"
@@ -18,6 +20,10 @@ namespace kimberlite::cli {
 /// For an id, returns that record. For a printed number, returns the certificate that the exporter issued and then the
 /// importers' records, oldest first. Voided records are included. The result is empty if there is no record.
 std::vector<v1::CertificateRecord> certificates_named(const StateReader& state, const std::string& number);
+
+/// Returns facts::whole_number(), and tells the user if the digits changed. It reads the genesis document if no node
+/// responds. Returns any other text unchanged.
+std::string resolve_typed_number(const Context& context, const std::string& typed, std::string_view event = {});
 
 /// Adds the missing leading zeros to the number of a recorded certificate, whose paper can have fewer digits. Returns
 /// any other text unchanged, and also if no node responds.

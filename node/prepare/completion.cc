@@ -2,18 +2,22 @@
 
 #include <google/protobuf/message.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <limits>
 #include <memory>
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"
+#include "kimberlite/v1/state.pb.h"
 #include "kimberlite/v1/stock.pb.h"
 #include "node/facts/parameters.h"
 #include "node/facts/rules_view.h"
 #include "node/facts/source_origins.h"
 #include "node/facts/verdicts/certificate_ids.h"
+#include "node/ledger/certificate/receipt.h"
 #include "node/ledger/lookups/registries.h"
+#include "node/ledger/state_key.h"
 #include "node/prepare/changed_ban.h"
 #include "node/prepare/corrections/defaults.h"
 #include "node/prepare/empty_field.h"
@@ -25,6 +29,9 @@
 #include "proto/confidential/prices.h"
 #include "proto/genesis/two_months.h"
 #include "proto/messages/event.h"
+#include "proto/text/bare_entries.h"
+#include "proto/text/countries.h"
+#include "proto/text/event_countries.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 #include "proto/text/record_json.h"
@@ -44,6 +51,7 @@ class Completion {
 
   /// Returns the default value of `field`, or null if it is unknown. `event` includes the fields filled in so far.
   json::value value_of(const FieldDescriptor& field, const Message& event) {
+    if (is_day_of_step(field)) return day_of_step(field);
     switch (field_option(field).default_()) {
       case v1::FieldOption::AS_DECLARED:
         return field_option(field).price() && is_encrypted() ? json::value() : as_declared(field, event);
@@ -112,6 +120,29 @@ class Completion {
                                                                                                     : ledger_day;
   }
 
+  /// The rules date an undated step in UTC.
+  json::value day_of_step(const FieldDescriptor& field) {
+    const std::int32_t day = office_.day;
+    const std::int32_t ledger_day = day_of(ledger_time_);
+    if (office_.recorded_day || day == ledger_day || issue_day() != day) return nullptr;
+    facts::RulesView rules(state_, ledger_time_);
+    const ledger::Context& context = rules.context();
+    if (context.rules_version < field_option(field).since() || context.network.clock() == v1::CLOCK_REPLAY)
+      return nullptr;
+    const auto certificate = context.transaction.load<v1::CertificateRecord>(required_record_key(event_));
+    if (!certificate) return nullptr;
+    bool is_possible = false;
+    if (event_.kind->name == "cert.ship")  // The goods of a replacement left under the lost certificate.
+      is_possible =
+          day >= certificate->issue_day() && day <= certificate->expiry_day() && certificate->replaces().empty();
+    else if (event_.kind->name == "receipt.supplement")
+      is_possible = day >= ledger::day_of_receipt(*certificate);
+    else  // An adoption keeps the date that the exporter recorded.
+      is_possible = day >= std::max(certificate->ship_day(), certificate->issue_day()) &&
+                    certificate->receipt_vouched_by() != v1::VOUCHER_EXPORTER_ONLY;
+    return is_possible ? json::value(format_date(day)) : json::value();
+  }
+
   json::value last_day(const Message& event) {
     const FieldDescriptor& issued = *event.GetDescriptor()->FindFieldByName("issue_day");
     if (is_empty(event, issued)) return nullptr;
@@ -170,24 +201,88 @@ void fill_in_origins(const StateReader& state, v1::CertificateIssue& issue, json
   if (origins->has_unknown) filled["unknown_origin"] = true;
 }
 
+/// Returns the participants that decide what the countries in an event mean, or none if no country can change.
+ParticipantNames participants_for(const StateReader& state, const StateLister* lister, const Message& event) {
+  ParticipantNames names;
+  bool may_change = false;
+  const auto add = [&](const std::optional<std::string>& value) {
+    if (v1::ParticipantRecord record; value && record.ParseFromString(*value)) names[record.code()] = record.name();
+  };
+  for (int index = 0; index < event.GetDescriptor()->field_count(); ++index) {
+    const FieldDescriptor& field = *event.GetDescriptor()->field(index);
+    if (field.is_repeated() || field_option(field).form() != v1::FieldOption::CODE) continue;
+    const std::string typed = event.GetReflection()->GetString(event, &field);
+    const bool is_european = typed == "EC" || typed == "EU" || is_member_state(typed);
+    if (typed.empty() || (is_participant_code(typed) && !is_european)) continue;
+    if (is_european)
+      add(state.get(ledger::key_of<v1::ParticipantRecord>(typed)));
+    else if (lister != nullptr)
+      for (const auto& record : lister->with_prefix(ledger::key_of<v1::ParticipantRecord>()).value_or(StateChanges()))
+        add(record.second);
+    may_change |= !names.contains(typed);
+  }
+  if (!may_change) return {};
+  for (const char* code : {"EC", "EU"}) add(state.get(ledger::key_of<v1::ParticipantRecord>(code)));
+  return names;
+}
+
+/// Replaces the event, and notes the fields that differ.
+void replace_event(Completed& completed, v1::Event event) {
+  json::object given = event_to_json(completed.event);
+  for (const auto& [name, value] : event_to_json(event))
+    if (given[name] != value) completed.filled[name] = value;
+  completed.event = std::move(event);
+}
+
+/// Resolves the numbers and countries in an event.
+Completed with_resolved_names(const StateReader& state, const StateLister* lister, const std::string& party,
+                              const v1::Event& event) {
+  facts::ResolvedEvent resolved = facts::resolve_numbers_in(state, event, party);
+  Completed completed{std::move(resolved.event), {}};
+  for (const std::string& name : resolved.changed_fields)
+    completed.filled[name] = event_to_json(completed.event).at(name);
+  if (completed.filled.contains("number") && !is_certificate_id(event_certificate_number(event)))
+    completed.notices.push_back(
+        facts::respelling_notice(event_certificate_number(event), text_at(completed.filled, "number")));
+  const auto content = open_event(event);
+  const ParticipantNames names = content ? participants_for(state, lister, *content->message) : ParticipantNames();
+  if (names.empty()) return completed;
+  v1::Event normalized = completed.event;
+  if (std::string notice = normalize_countries(names, normalized); !notice.empty())
+    completed.notices.push_back(std::move(notice));
+  replace_event(completed, std::move(normalized));
+  return completed;
+}
+
 }  // namespace
 
-Completed complete(const StateReader& state, TimeMs ledger_time, const Office& office, const v1::Event& event,
-                   const json::object& typed) {
-  facts::ResolvedEvent resolved = facts::resolve_numbers_in(state, event, office.party);
-  json::object filled;
-  for (const std::string& name : resolved.changed_fields) filled[name] = event_to_json(resolved.event).at(name);
-  if (event.has_certificate_issue() && !office.party.empty())
-    fill_in_origins(state, *resolved.event.mutable_certificate_issue(), filled);
+bool is_day_of_step(const FieldDescriptor& field) {
+  return (field.name() == "ship_day" || field.name() == "receipt_day") &&
+         field.containing_type()->FindFieldByName("late_cause") != nullptr &&
+         field_option(field).default_() == v1::FieldOption::NOTHING;
+}
 
-  Completed completed{resolved.event, std::move(filled)};
-  const auto content = open_event(resolved.event);
+v1::Event Completed::undated() const {
+  if (!filled.contains("ship_date") && !filled.contains("receipt_date")) return event;
+  const EventContent content = open_event(event).value();
+  const std::unique_ptr<Message> message(content.message->New());
+  message->CopyFrom(*content.message);
+  for (int index = 0; index < content.kind->type->field_count(); ++index)
+    if (const FieldDescriptor* field = content.kind->type->field(index); is_day_of_step(*field))
+      message->GetReflection()->ClearField(message.get(), field);
+  return make_event(*message);
+}
+
+Completed complete(const StateReader& state, TimeMs ledger_time, const Office& office, const v1::Event& event,
+                   const json::object& typed, const StateLister* participants) {
+  Completed completed = with_resolved_names(state, participants, office.party, event);
+  if (event.has_certificate_issue() && !office.party.empty())
+    fill_in_origins(state, *completed.event.mutable_certificate_issue(), completed.filled);
+
+  const auto content = open_event(completed.event);
   if (!content) return completed;
-  if (auto restated = complete_restatement(state, office.party, resolved.event, typed)) {
-    json::object given = event_to_json(resolved.event);
-    for (const auto& [name, value] : event_to_json(*restated))
-      if (given[name] != value) completed.filled[name] = value;
-    completed.event = *std::move(restated);
+  if (auto restated = complete_restatement(state, office.party, completed.event, typed)) {
+    replace_event(completed, *std::move(restated));
     return completed;
   }
   Completion completion(state, ledger_time, office, *content);
@@ -195,8 +290,9 @@ Completed complete(const StateReader& state, TimeMs ledger_time, const Office& o
   const Descriptor& type = *content->kind->type;
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor& field = *type.field(index);
-    if (field_option(field).default_() == v1::FieldOption::NOTHING || !is_omitted(*content->message, field, typed))
-      continue;
+    const bool has_default =
+        field_option(field).default_() != v1::FieldOption::NOTHING || (office.happens_today && is_day_of_step(field));
+    if (!has_default || !is_omitted(*content->message, field, typed)) continue;
     const std::string name = json_name(field);
     if (!message) {
       message.reset(content->message->New());
@@ -206,6 +302,9 @@ Completed complete(const StateReader& state, TimeMs ledger_time, const Office& o
     if (value.is_null() || !message_from_json({{name, value}}, *message)) continue;
     completed.filled[name] = std::move(value);
   }
+  if ((completed.filled.contains("carats") || completed.filled.contains("usd")) &&
+      fill_only_entry(*message, "hs_lines"))
+    completed.filled["hs"] = message_to_json(*message).at("hs");
   if (message && !completed.filled.empty()) completed.event = make_event(*message);
   return completed;
 }

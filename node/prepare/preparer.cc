@@ -35,7 +35,8 @@ Completed complete_from_genesis(const LedgerView& ledger, const Intention& inten
   // Without a party, completion derives no ids or origins from the outdated records.
   Office office = intention.office;
   office.party.clear();
-  Completed completed = complete(ledger.stored, ledger.now, office, intention.event, intention.typed);
+  Completed completed =
+      complete(ledger.stored, ledger.now, office, intention.event, intention.typed, ledger.stored.lister());
   if (v1::StockWriteOff write_off; completed.event.other().UnpackTo(&write_off) && write_off.id().empty()) {
     write_off.set_id(content_id(intention.office.party, write_off));
     completed.event = make_event(write_off);
@@ -86,9 +87,9 @@ void Preparer::announce(const std::string& party, const std::vector<const v1::Ev
 }
 
 Review Preparer::review(const LedgerView& ledger, const Intention& intention) {
-  Review result{ledger.is_offline
-                    ? complete_from_genesis(ledger, intention)
-                    : complete(ledger.revealed, ledger.now, intention.office, intention.event, intention.typed)};
+  Review result{ledger.is_offline ? complete_from_genesis(ledger, intention)
+                                  : complete(ledger.revealed, ledger.now, intention.office, intention.event,
+                                             intention.typed, ledger.stored.lister())};
   if (omits_seals(result.event, intention.typed) && leaves_seals_unreported(intention.way))
     mark_omitted_seals(result.event, intention.typed, ledger::newest_rules(ledger.stored).number());
   if (!ledger.is_offline) {
@@ -162,6 +163,7 @@ void Preparer::assess(const LedgerView& ledger, const Intention& intention, Revi
 
 Advice Preparer::advice_from_ledger(const LedgerView& ledger, const Intention& intention, const Review& result) {
   const SigningParty signer{intention.office.party, ledger.now, intention.keeps_consignee_name};
+  // The user gave no date, even if completion filled in today's, and some warnings ask whether that is right.
   Advice advice = advise({.state = ledger.revealed,
                           .signer = signer,
                           .usual = [&](const std::string& exporter) { return usual_for(exporter, signer.party); },
@@ -171,7 +173,7 @@ Advice Preparer::advice_from_ledger(const LedgerView& ledger, const Intention& i
                           .repeats = &repeats_,
                           .traders = &traders_,
                           .lots = &lots_},
-                         result.event);
+                         result.undated());
   // The plan of a row compares it with the other rows too.
   if (auto similar = is_single(intention.way) ? write_offs_.check_single(signer, result.event) : std::nullopt)
     advice.warnings.push_back(*std::move(similar));

@@ -5,6 +5,7 @@
 #include "node/registers/mapping/column_fields.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/text_normalization.h"
+#include "proto/text/bare_entries.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
@@ -54,12 +55,14 @@ void FilledFieldSets::record_names(ImportLine& line) {
   const boost::json::object fields = std::exchange(line.fields, {});
   std::string names;
   for (const auto& [name, value] : fields)
-    if (!value.is_null()) names.append(name).append("\n");
+    if (!value.is_null()) names.append(name).append(is_bare_entry(value) ? " bare\n" : "\n");
   std::shared_ptr<const boost::json::object>& shared = by_names_[names];
   if (!shared) {
     boost::json::object typed;
     for (const auto& [name, value] : fields)
-      if (!value.is_null()) typed[name] = true;
+      if (!value.is_null())
+        typed[name] =
+            is_bare_entry(value) ? boost::json::array{boost::json::object{{name, true}}} : boost::json::value(true);
     shared = std::make_shared<const boost::json::object>(std::move(typed));
   }
   line.filled_fields = shared;

@@ -26,7 +26,6 @@
 #include "node/tables/value_tables.h"
 #include "proto/base/formats.h"
 #include "proto/base/text_normalization.h"
-#include "proto/rules_features.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -46,24 +45,22 @@ constexpr std::string_view kCoverage = "coverage";
 /// Checks a number or an id. For a number that only importers have recorded, the row describes the first valid record.
 /// The column `genuine` is "unknown" if the exporter has not attested that record, or is not connected.
 Result<Statement> check(Database& database, const std::string& typed) {
-  const std::string number = parse_typed_id(typed).number;
+  TRY_ASSIGN(const std::string number, stored_number(database, typed));
   if (number.empty()) return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(typed));
   // Reading from `main` bypasses the row filter, because every reader may check any certificate.
   TRY_ASSIGN(auto prepared,
              database.prepare(
-                 "WITH spellings(id) AS (SELECT ?1 UNION SELECT printf('%.3s%0*d%s', ?1, column1, substr(?1, 4),"
-                 "  ltrim(substr(?1, 4), '0123456789')) FROM (VALUES (7), (8)), main.network WHERE rules_number >= ?2) "
-                 "SELECT ?1 AS number, CASE WHEN c.vouched_by = 'importer_only' THEN 'unknown'"
+                 "SELECT iif(?2 <> '', ?2, ?1) AS number, CASE WHEN c.vouched_by = 'importer_only' THEN 'unknown'"
                  "  WHEN c.key IS NOT NULL THEN 'yes'"
                  "  WHEN EXISTS (SELECT 1 FROM main.prefixes_holders h JOIN main.participants p ON p.key = participant"
                  "    WHERE h.key = substr(?1, 1, 2) AND h.\"to\" IS NULL AND unconnected) THEN 'unknown'"
                  "  ELSE 'no' END AS genuine, c.state, c.issued,"
                  "  (SELECT max(at) FROM main.certificates_history h WHERE h.key = c.key) AS changed, clock AS as_of "
                  "FROM main.tables LEFT JOIN main.certificates c ON c.key = coalesce("
-                 "  (SELECT key FROM main.certificates WHERE key IN spellings ORDER BY key <> ?1),"
-                 "  (SELECT key FROM main.certificates WHERE printed_number IN spellings AND state <> 'voided'"
+                 "  (SELECT key FROM main.certificates WHERE key = ?1),"
+                 "  (SELECT key FROM main.certificates WHERE printed_number = ?1 AND state <> 'voided'"
                  "    ORDER BY issued, key LIMIT 1))"));
-  prepared.bind(0, std::string_view(number)).bind(1, std::int64_t{first_version_with(RulesFeature::kDigitsAsPrinted)});
+  prepared.bind(0, std::string_view(number)).bind(1, std::string_view(parse_typed_id(typed).number));
   return prepared;
 }
 

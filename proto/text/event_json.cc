@@ -10,6 +10,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/text_normalization.h"
 #include "proto/messages/event.h"
+#include "proto/text/bare_entries.h"
 #include "proto/text/countries.h"
 #include "proto/text/pseudonym.h"
 
@@ -40,6 +41,22 @@ void move_listed_origins(boost::json::object& fields) {
   if (origin.find_first_of(",;") == std::string::npos || country_of(origin, {}) || fields.contains("origins")) return;
   fields.erase("origin");
   fields["origins"] = origin;
+}
+
+/// Gives a single HS code without figures the event's totals. If a total is still to come from the ledger, completion
+/// does that instead. Fails if there are further codes.
+Result<void> fill_bare_code(const boost::json::object& fields, google::protobuf::Message& event) {
+  const auto* field = event.GetDescriptor()->FindFieldByName("hs_lines");
+  const auto* lines = field != nullptr && fields.contains("hs") ? fields.at("hs").if_array() : nullptr;
+  const auto is_bare = [](const boost::json::value& line) { return line.get_object().size() == 1; };
+  if (lines == nullptr || std::ranges::none_of(*lines, is_bare)) return {};
+  if (lines->size() > 1)
+    return fail(Reason::BAD_REQUEST, "hs", "with several HS codes, each needs its own weight and value",
+                "Write each as CODE:CARATS:USD, such as 710231:8.00:1200.00.");
+  const auto is_given = [&](const char* name) { return fields.contains(name) && !fields.at(name).is_null(); };
+  if (describe_default(*field).empty() || (is_given("carats") && is_given("usd")))
+    fill_only_entry(event, field->name());
+  return {};
 }
 
 }  // namespace
@@ -90,6 +107,7 @@ Result<v1::Event> event_from_json(const boost::json::object& object, const Notat
   boost::json::object fields = fields_of_line(object);
   if (kind->type == v1::CertificateIssue::descriptor()) move_listed_origins(fields);
   TRY(message_from_json(fields, *content, {}, notations));
+  TRY(fill_bare_code(fields, *content));
   return make_event(*content);
 }
 

@@ -449,6 +449,7 @@ std::string_view describe_default(const FieldDescriptor& field) {
 std::string help_of(const FieldDescriptor& field) {
   const std::string_view words = describe_default(field);
   std::string help = field_option(field).help();
+  if (field.name() == "hs_lines") help += "; a single code needs no figures";
   return words.empty() ? help : help.append(" (default: ").append(words).append(")");
 }
 
@@ -465,6 +466,7 @@ std::vector<FieldHelp> fields_of(const google::protobuf::Descriptor& type) {
 
 Result<boost::json::value> entry_from_text(const FieldDescriptor& field, std::string_view text) {
   if (field.message_type() == nullptr) return boost::json::value(trimmed(text));
+  if (field.name() == "hs_lines" && !text.contains(':')) return boost::json::object{{"hs", trimmed(text)}};
   const auto& type = *field.message_type();
   boost::json::object object;
   std::vector<std::string> form;

@@ -45,8 +45,7 @@ async function openForm(path, event) {
 }
 
 test('each parse error is shown beside its field', async () => {
-  await refused('number', 'in-501', 'Did you mean IN-0000501?');
-  await browser.type('[name=number]', 'in 0000501');
+  await browser.type('[name=number]', 'in 501');
   await refused('importer', 'Atlantis', 'Atlantis is not a known country');
   await browser.type('[name=importer]', 'Belgium');
   await browser.run('document.activeElement.blur()');

@@ -446,6 +446,9 @@ test('a record is found with any number of leading zeros', async () => {
     await open(`#${typed}`);
     assert.doesNotMatch(await textOf('.verdict'), /NOT ON THIS LEDGER|NEVER ISSUED/);
   }
+  await open('today');
+  await open('#AO-4911');
+  assert.match(await textOf('.verdict'), /NOT ON THIS LEDGER/);
 });
 
 test('a short number works in commands, and the office measures goods that are already on hold', async () => {

@@ -6,6 +6,7 @@
 
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/options.pb.h"
+#include "node/prepare/completion.h"
 #include "node/prepare/empty_field.h"
 #include "node/registers/value_marks.h"
 #include "proto/confidential/prices.h"
@@ -19,7 +20,7 @@ namespace {
 
 /// Completion puts the only origin of a re-export's sources into `origin`, which declares no default of its own.
 bool is_filled_by_completion(const google::protobuf::FieldDescriptor& field) {
-  return field_option(field).default_() != v1::FieldOption::NOTHING ||
+  return field_option(field).default_() != v1::FieldOption::NOTHING || prepare::is_day_of_step(field) ||
          (field.containing_type() == v1::CertificateIssue::descriptor() && field.name() == "origin");
 }
 

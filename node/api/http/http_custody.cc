@@ -69,7 +69,7 @@ Result<bool> wants_related_records(const ApiRequest& request) {
 
 Result<ApiResponse> handle_custody(const HttpBackend& backend, const ApiRequest& request, std::string_view number) {
   TRY(backend.authorize(request.caller, access::may_read_log));
-  if (!is_certificate_id(number))
+  if (const TypedNumber typed = parse_typed_id(number); typed.number.empty() && typed.suggestion.empty())
     return fail(Reason::BAD_REQUEST, "number", "expected a certificate's number or id, as in /v1/custody/BW-0002601");
   TRY_ASSIGN(const auto with_related, wants_related_records(request));
   return evidence_response(backend, std::string(number), with_related);

@@ -42,7 +42,7 @@ struct CheckRequest {
   std::string envelope_id;
 };
 
-Result<CheckRequest> parse_check_request(const tables::Query& query) {
+Result<CheckRequest> parse_check_request(const StateReader& state, const tables::Query& query) {
   CheckRequest check;
   for (const tables::Condition& condition : query.conditions) {
     if (condition.kind != tables::Condition::Kind::kEquals ||
@@ -50,7 +50,7 @@ Result<CheckRequest> parse_check_request(const tables::Query& query) {
       return fail(Reason::BAD_REQUEST, condition.column, "a check takes one value for each parameter",
                   "Give it once, without .from or .to.");
     if (condition.column == "number") {
-      check.number = parse_typed_id(condition.value).number;
+      check.number = facts::whole_number(state, condition.value);
       if (check.number.empty() && !condition.value.empty())
         return fail(Reason::MALFORMED_NUMBER, "number", invalid_number_message(condition.value));
     } else if (condition.column == "carats") {
@@ -197,9 +197,9 @@ facts::PrintedChanges changes_for(const access::Reader& reader, const StateReade
 
 Result<CheckResult> check_certificate(const HttpBackend& backend, const access::Reader& reader,
                                       const tables::Query& query) {
-  TRY_ASSIGN(const auto check, parse_check_request(query));
   const auto snapshot = backend.snapshot();
   const facts::CachedState state(*snapshot);
+  TRY_ASSIGN(const auto check, parse_check_request(state, query));
   const TimeMs block_time = snapshot->tip().block_time_ms;
   const bool up_to_date = backend.readiness().ready;
   const auto found = facts::find_checked_certificate(state, check.number, check.stated_centicarats);

@@ -12,7 +12,6 @@
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/transaction.h"
 #include "node/prepare/encryption.h"
-#include "proto/base/formats.h"
 
 namespace kimberlite::api {
 namespace {
@@ -23,8 +22,8 @@ namespace json = boost::json;
 std::vector<v1::CertificateRecord> certificates_to_open(const HttpBackend& backend, const StateReader& state,
                                                         const access::Reader& reader, std::string_view number) {
   std::vector<v1::CertificateRecord> certificates;
-  const std::string typed = parse_typed_id(number).number;
-  // Stop before any read, so that the response time does not show whether the certificate exists.
+  const std::string typed = facts::whole_number(state, number);
+  // Stop before reading it, so that the response time does not show whether the certificate exists.
   if (typed.empty() || (!access::may_open_values(reader) && !reader.is_local_trader)) return certificates;
   const ledger::Transaction records(state);
   for (const std::string& id : facts::resolve_number(state, typed, backend.participant)) {

@@ -80,10 +80,14 @@ export function plainCode(form: string|undefined, text: string): string {
   // A re-export's source is a certificate or a lot (an opening stock of diamonds). A lot can have any name, even
   // "BW0000004", so text that is a valid lot name is not treated as a certificate number.
   if (form === 'source_number' && !/^[A-Z\d-]{1,32}$/.test(code)) return certificateId(text).number ?? code;
-  if (form !== 'certificate_number') return code;
+  // The node completes or refuses a number with too few digits.
+  return form === 'certificate_number' ? certificateId(text).number ?? code : code;
+}
+
+/// Normalises the number of a new certificate, whose printed form can have fewer digits than the ledger's numbers.
+export function newNumber(text: string): string {
   const {number, meant} = certificateId(text);
-  if (meant && !number) throw new Error(translate('number_meant', {number: meant}));
-  return number ?? code;
+  return number ?? meant ?? capitals(plainSigns(text));
 }
 
 /// Splits a list such as "BW 10234; BW 10235" at semicolons, commas and line breaks. Throws for a number that a

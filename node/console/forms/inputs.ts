@@ -3,9 +3,8 @@ import {Since} from 'generated/rules';
 
 import {isConfidential} from '../api/confidentiality';
 import {isUnconnected} from '../api/unconnected';
-import {certificateNumber} from '../formats/codes';
 import {countryField, countryName, countryOf} from '../formats/countries';
-import {plainAmount, plainCode, plainCount, typedList} from '../formats/values';
+import {newNumber, plainAmount, plainCode, plainCount, typedList} from '../formats/values';
 import {isUnset} from '../proof/prices';
 import {Field, Json} from '../proof/wire';
 import {choiceLabel, fieldHint, fieldLabel} from '../records/labels';
@@ -65,11 +64,7 @@ function valueOf(context: FormContext, field: Field, typed: string): Json {
   if (isCountry(field)) return countryField(field.name, typed, namesOf(context)).code;
   if ((field.form === 'digest' || field.form === 'public_key') && !/^[\da-f]{64}$/i.test(typed))
     throw new Error(translate('hexadecimal_wanted'));
-  // Another government's paper can have fewer digits than the ledger's numbers.
-  if (context.event === 'cert.record' && field.form === 'certificate_number') {
-    const {number, meant} = certificateNumber(typed);
-    if (meant && !number) return meant;
-  }
+  if (['cert.record', 'cert.replace'].includes(context.event ?? '') && field.name === 'number') return newNumber(typed);
   return field.kind === 'text' ? plainCode(field.form, typed) : typed;
 }
 

@@ -43,14 +43,14 @@ export function checkCard(opening: Promise<Ledger>, scanned: ScannedCode, onChec
         },
                   meant) :
                 null);
-  // Only another government's paper can have too few digits. For any other number, the user must confirm the zeros.
-  const ifRecorded = (number: string) => opening.then((ledger) => ledger.query('check', {number}))
-                                             .then(([row]) => /\d-/.test(String(row?.['id'])) ? number : '', () => '');
+  // The node decides whether a number can have so few digits. Otherwise the user must confirm the zeros.
+  const completed = (number: string) => opening.then((ledger) => ledger.query('check', {number}))
+                                            .then(([row]) => String(row?.['number'] ?? ''), () => '');
   const check = async(): Promise<void> => {
     replace(verdict, h('p', {class: 'soft'}, translate('asking')));
     const [hasTexts] = await Promise.all([loadTexts('checks', 'seal_title'), verdictWords]);
     if (!hasTexts) return replace(verdict, h('p', {class: 'warning', role: 'status'}, translate('no_answer')));
-    const {meant, number = meant && await ifRecorded(meant)} = certificateId(input.value);
+    const {meant, number = meant && await completed(input.value)} = certificateId(input.value);
     if (!number) return replace(verdict, notANumber(meant));
     onCheck();
     const code = number === scanned.number ? scanned : {number, envelope: '', seed: ''};

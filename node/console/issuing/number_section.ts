@@ -1,5 +1,5 @@
 // The certificate form's section on the number and the dates, which the console fills in and only an officer sees.
-import {plainCode} from '../formats/values';
+import {newNumber} from '../formats/values';
 import {Fields} from '../proof/wire';
 import {nextNumber} from '../records/next_number';
 import {complete} from '../signing/completion';
@@ -48,7 +48,7 @@ export function numberSection(context: FormContext, defaults: Fields, given: Fie
         field(translate('date_of_issue'), issued), field(translate('date_of_expiry'), expires)),
       context.fields.has('late_cause') ? late : null);
   const read = (answers: Answers) => ({
-    number: answers.required(number, 'certificate_number_missing', (text) => plainCode('certificate_number', text)),
+    number: answers.required(number, 'certificate_number_missing', newNumber),
     issue_date: answers.optional(issued, String),
     expiry_date: answers.optional(expires, String),
     late_cause: answers.optional(lateCause, String),

@@ -24,6 +24,7 @@
 #include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/formats.h"
+#include "proto/base/printable.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
 
@@ -103,15 +104,11 @@ class NumberResolver {
   NumberResolver(const StateReader& state, std::string_view party, std::vector<AmbiguousNumber>& ambiguous)
       : state_(state), party_(party), ambiguous_(ambiguous) {}
 
-  /// Returns the id that replaces `typed`, or nullopt if it stays. A number with too few digits can mean only a
-  /// recorded certificate, because the ledger prints all digits of its own numbers.
+  /// Returns the id that replaces `typed`, or nullopt if it stays.
   std::optional<std::string> id_for(const std::string& typed, IdFilter filter) {
-    const bool is_whole = is_certificate_id(typed);
-    const std::string number = is_whole ? typed : parse_typed_number(typed).suggestion;
+    const std::string number = whole_number(state_, typed);
     if (number.empty()) return std::nullopt;
-    const auto if_other = [&](const std::string& id) {
-      return id != typed && (is_whole || is_recorded_id(id)) ? std::optional(id) : std::nullopt;
-    };
+    const auto if_other = [&](const std::string& id) { return id != typed ? std::optional(id) : std::nullopt; };
     if (!rules_) rules_.emplace(state_, TimeMs{});
     const ledger::Context& context = rules_->context();
     if (!context.has(RulesFeature::kUnconnectedParticipants)) return std::nullopt;
@@ -151,20 +148,46 @@ bool resolve_sources(const StateReader& state, NumberResolver& resolver, Event& 
     const auto id = resolver.id_for(source.number(), {.only_recorded = false, .only_own_records = true});
     // A lot can be named like a certificate, and the rules draw from the lot then.
     if (!id || state.get(ledger::key_of<v1::LotRecord>(source.number()))) continue;
+    if (!is_certificate_id(source.number()) && !state.get(ledger::key_of<v1::CertificateRecord>(*id))) continue;
     source.set_number(*id);
     is_changed = true;
   }
   return is_changed;
 }
 
-ResolvedEvent with_resolved_number(const EventContent& event, const std::string& number) {
+v1::Event with_number(const EventContent& event, const std::string& number) {
   const std::unique_ptr<google::protobuf::Message> changed(event.message->New());
   changed->CopyFrom(*event.message);
   changed->GetReflection()->SetString(changed.get(), event.kind->type->FindFieldByName("number"), number);
-  return {make_event(*changed), {"number"}, {}};
+  return make_event(*changed);
 }
 
 }  // namespace
+
+std::string whole_number(const StateReader& state, std::string_view typed, std::string_view event) {
+  const TypedNumber parsed = is_certificate_id(typed) ? TypedNumber{std::string(typed), {}} : parse_typed_id(typed);
+  if (!parsed.number.empty())
+    return event == "cert.record" || event == "incident.report" ? spelling_to_record(state, parsed.number)
+                                                                : parsed.number;
+  const bool is_new = event == "cert.issue" || event == "cert.replace" || event == "cert.record";
+  if (parsed.suggestion.empty() || (!is_new && !could_be_recorded(ledger::Transaction(state), parsed.suggestion)))
+    return "";
+  return spelling_to_record(state, parsed.suggestion);
+}
+
+std::string respelling_notice(std::string_view typed, std::string_view number) {
+  return ledger::concat({"The ledger writes ", printable(typed), " as ", number, "."});
+}
+
+bool may_name(std::string_view typed, std::string_view id) {
+  const auto without_zeros = [](std::string number) {
+    const std::size_t first = number.find('-') + 1;
+    return number.erase(first, number.find_first_not_of('0', first) - first) + "-";
+  };
+  const TypedNumber parsed = parse_typed_id(typed);
+  return without_zeros(std::string(id))
+      .starts_with(without_zeros(parsed.number.empty() ? parsed.suggestion : parsed.number));
+}
 
 std::vector<std::string> spellings_of_id(const StateReader& state, std::string_view id) {
   if (!is_certificate_id(id)) return {std::string(id)};
@@ -182,12 +205,12 @@ std::string spelling_to_record(const StateReader& state, const std::string& numb
   return ledger::ledger_spelling(RulesView(state, now).context(), number);
 }
 
-std::vector<std::string> resolve_number(const StateReader& state, std::string_view number, std::string_view party) {
+std::vector<std::string> resolve_number(const StateReader& state, std::string_view typed, std::string_view party) {
+  const std::string number = whole_number(state, typed);
+  if (number.empty()) return {std::string(typed)};
   if (is_recorded_id(number)) return {stored_spelling(state, number)};
-  if (!is_certificate_number(number) || !is_in_force(state, RulesFeature::kUnconnectedParticipants))
-    return {std::string(number)};
-  RulesView rules(state, TimeMs{});
-  return matching_ids(rules.context(), std::string(number), party, {});
+  if (!is_in_force(state, RulesFeature::kUnconnectedParticipants)) return {number};
+  return matching_ids(RulesView(state, TimeMs{}).context(), number, party, {});
 }
 
 Explanation ambiguous_number_message(std::string_view number, const std::vector<std::string>& ids) {
@@ -198,25 +221,29 @@ Explanation ambiguous_number_message(std::string_view number, const std::vector<
 ResolvedEvent resolve_numbers_in(const StateReader& state, const v1::Event& event, std::string_view party) {
   ResolvedEvent resolved{event, {}, {}};
   const auto content = open_event(event);
-  if (!content || party.empty()) return resolved;
+  const std::string typed = event_certificate_number(event);
+  if (!content || (party.empty() && is_certificate_id(typed))) return resolved;
+  const std::string number = whole_number(state, typed, content->kind->name);
+  if (!number.empty() && number != typed) resolved = {with_number(*content, number), {"number"}, {}};
+  if (party.empty()) return resolved;
+
   NumberResolver resolver(state, party, resolved.ambiguous);
-  if (event.has_certificate_issue()) {
-    if (resolve_sources(state, resolver, *resolved.event.mutable_certificate_issue()))
-      resolved.changed_fields = {"sources"};
-    return resolved;
-  }
+  if (event.has_certificate_issue() && resolve_sources(state, resolver, *resolved.event.mutable_certificate_issue()))
+    resolved.changed_fields.emplace_back("sources");
   if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off) && resolve_sources(state, resolver, write_off))
     return {make_event(write_off), {"sources"}, std::move(resolved.ambiguous)};
-  const std::string number = event_certificate_number(event);
-  if (event.other().Is<v1::CertificateRecordPrinted>() || event.has_incident_report()) {
-    const std::string spelling = spelling_to_record(state, number);
-    return spelling == number ? resolved : with_resolved_number(*content, spelling);
+  if (const auto lost = event.has_certificate_replace() ? resolver.id_for(event.certificate_replace().replaces(), {})
+                                                        : std::nullopt) {
+    resolved.event.mutable_certificate_replace()->set_replaces(*lost);
+    resolved.changed_fields.emplace_back("replaces");
   }
-  const auto* field = content->kind->type->FindFieldByName("number");
-  if (number.empty() || field_option(*field).as_printed()) return resolved;
+  if (number.empty() || field_option(*content->kind->type->FindFieldByName("number")).as_printed()) return resolved;
   const auto id = resolver.id_for(number, filter_for(*content->kind));
-  if ((id || !resolved.ambiguous.empty()) && names_other_record(state, *content)) return {event, {}, {}};
-  return id ? with_resolved_number(*content, *id) : resolved;
+  if ((id || !resolved.ambiguous.empty()) && names_other_record(state, open_event(resolved.event).value()))
+    resolved.ambiguous.clear();
+  else if (id)
+    return {with_number(*content, *id), {"number"}, {}};
+  return resolved;
 }
 
 }  // namespace kimberlite::facts

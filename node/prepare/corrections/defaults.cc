@@ -21,6 +21,7 @@
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
+#include "proto/text/bare_entries.h"
 
 namespace kimberlite::prepare {
 namespace {
@@ -57,8 +58,10 @@ std::int64_t total_in(const google::protobuf::RepeatedPtrField<Entry>& entries,
 
 void align_amounts(const StateReader& state, const v1::CertificateRecord& certificate, const GivenFields& given,
                    v1::CorrectCertificate& event) {
+  // A bare HS code states no amounts.
+  const bool gives_lines = given.contains("hs") && !has_only_bare_entry(event, "hs_lines");
   if (!given.contains("carats")) {
-    if (given.contains("hs"))
+    if (gives_lines)
       event.set_weight_centicarats(total_in(event.hs_lines()));
     else if (given.contains("sources") && !event.sources().empty() &&
              !(given.contains("allocated") && event.allocated()))
@@ -66,10 +69,10 @@ void align_amounts(const StateReader& state, const v1::CertificateRecord& certif
     else if (!event.notes().empty())
       event.set_weight_centicarats(total_in(event.notes()));
   }
-  if (given.contains("hs") && !given.contains("usd"))
+  if (gives_lines && !given.contains("usd"))
     event.set_value_cents(total_in(event.hs_lines(), &v1::HsLine::value_cents));
   const std::int64_t weight = event.weight_centicarats();
-  if (!given.contains("hs") && event.hs_lines_size() == 1) {
+  if (!gives_lines && event.hs_lines_size() == 1) {
     event.mutable_hs_lines(0)->set_weight_centicarats(weight);
     event.mutable_hs_lines(0)->set_value_cents(event.value_cents());
   }

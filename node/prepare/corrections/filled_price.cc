@@ -11,6 +11,7 @@
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
+#include "proto/text/bare_entries.h"
 
 namespace kimberlite::prepare {
 namespace {
@@ -18,7 +19,9 @@ namespace {
 /// Returns the price that completion filled in for encryption, or 0.
 std::int64_t filled_cents(const v1::Event& completed, const boost::json::object& typed) {
   const auto content = open_event(completed);
-  const auto is_typed = [&](const char* name) { return typed.contains(name) && !typed.at(name).is_null(); };
+  const auto is_typed = [&](const char* name) {
+    return typed.contains(name) && !typed.at(name).is_null() && !is_bare_entry(typed.at(name));
+  };
   // The total and the goods lines must agree, so typing either one fixes the price.
   if (!content || content->kind->encrypted_value_field == nullptr || is_typed("usd") || is_typed("hs")) return 0;
   const google::protobuf::FieldDescriptor* price = price_field_of(*content->kind->type);

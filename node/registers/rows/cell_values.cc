@@ -14,6 +14,7 @@
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
+#include "proto/text/bare_entries.h"
 #include "proto/text/csv_writer.h"
 #include "proto/text/message_json.h"
 #include "proto/text/typed_value.h"
@@ -58,27 +59,6 @@ std::string with_plain_sources(std::string_view cell) {
     text += is_closed ? ';' : c == '(' || c == '=' ? ':' : c;
   }
   return text;
-}
-
-/// Copies the event's totals into each list for which `fields` has a single entry without amounts.
-void complete_goods(google::protobuf::Message& event, const json::object& fields) {
-  const auto& type = *event.GetDescriptor();
-  const auto& reflection = *event.GetReflection();
-  for (int index = 0; index < type.field_count(); ++index) {
-    const FieldDescriptor* list = type.field(index);
-    if (!list->is_repeated() || list->message_type() == nullptr || reflection.FieldSize(event, list) != 1) continue;
-    const json::value* typed = fields.if_contains(json_name(*list));
-    if (typed == nullptr || !is_bare_entry(*typed)) continue;
-    auto& entry = *reflection.MutableRepeatedMessage(&event, list, 0);
-    const auto& parts = *entry.GetDescriptor();
-    for (int part = 1; part < parts.field_count(); ++part) {
-      const FieldDescriptor* own = parts.field(part);
-      const FieldDescriptor* whole = type.FindFieldByName(own->name());
-      const bool is_amount = own->cpp_type() == FieldDescriptor::CPPTYPE_INT64;
-      if (whole == nullptr || !is_amount || entry.GetReflection()->HasField(entry, own)) continue;
-      entry.GetReflection()->SetInt64(&entry, own, reflection.GetInt64(event, whole));
-    }
-  }
 }
 
 /// Returns the position and the normalized form of the certificate number at the end of a cell, or 0 and "".
@@ -166,12 +146,6 @@ std::optional<Error> entry_fault(const FieldDescriptor& list, const json::array&
   return std::nullopt;
 }
 
-bool is_bare_entry(const json::value& list) {
-  const json::array* entries = list.if_array();
-  return entries != nullptr && entries->size() == 1 && entries->front().is_object() &&
-         entries->front().get_object().size() == 1;
-}
-
 std::optional<Country> known_country_of(std::string_view text, const ParticipantNames& participants) {
   // Names are compared without their signs, but these say that the cell is uncertain or incomplete.
   if (text.find_first_of("?*%") != std::string_view::npos || text.contains("..") || text.contains("\u2026"))
@@ -191,7 +165,9 @@ v1::Event with_complete_goods(const v1::Event& event, const json::object& fields
   const auto content = open_event(event);
   const std::unique_ptr<google::protobuf::Message> message(content->message->New());
   message->CopyFrom(*content->message);
-  complete_goods(*message, fields);
+  for (const auto& [name, value] : fields)
+    if (const auto* list = is_bare_entry(value) ? field_named(*content->kind->type, name) : nullptr)
+      fill_only_entry(*message, list->name());
   return make_event(*message);
 }
 

@@ -43,9 +43,6 @@ Result<boost::json::value> value_of_cell(const google::protobuf::FieldDescriptor
 /// Returns an error if a result of value_of_cell() has an HS code or a source that is malformed.
 std::optional<Error> entry_fault(const google::protobuf::FieldDescriptor& list, const boost::json::array& entries);
 
-/// Returns true if a result of value_of_cell() is a single HS code or source without amounts.
-bool is_bare_entry(const boost::json::value& list);
-
 /// Like country_of(), but returns nullopt for two letters that are no country's code, and for a text such as "India?".
 std::optional<Country> known_country_of(std::string_view text, const ParticipantNames& participants);
 

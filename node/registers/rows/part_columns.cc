@@ -5,6 +5,7 @@
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/rows/cell_values.h"
 #include "proto/base/decimal.h"
+#include "proto/text/bare_entries.h"
 
 namespace kimberlite::registers {
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 #include <cstddef>
+#include <cstdint>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -15,6 +16,7 @@
 #include "node/tables/custody/statements.h"
 #include "node/tables/custody/table_records.h"
 #include "proto/base/formats.h"
+#include "proto/rules_features.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -41,22 +43,27 @@ Result<bool> hides_export_notes(Database& database) {
   return filter.step();
 }
 
-/// Returns a remedy that names the number with one leading zero more or fewer, or "" if `records`, which is
-/// kCertificatesOfNumberSql, finds neither.
-Result<std::string> advice_on_leading_zeros(Statement& records, const std::string& number) {
-  if (!is_certificate_id(number)) return "";
-  const std::size_t digits = number.find('-') + 1;
-  std::vector<std::string> spellings{std::string(number).insert(digits, 1, '0')};
-  if (number[digits] == '0') spellings.push_back(std::string(number).erase(digits, 1));
-  for (const std::string& spelling : spellings) {
-    records.reset();
-    TRY_ASSIGN(const bool is_found, records.bind(0, std::string_view(spelling)).step());
-    if (is_found) return "Check its leading zeros: the ledger has " + spelling + ".";
-  }
-  return "";
-}
-
 }  // namespace
+
+Result<std::string> stored_number(Database& database, const std::string& typed) {
+  const auto [whole, padded] = parse_typed_id(typed);
+  // Reading from `main` bypasses the row filter, because every reader may check any certificate.
+  TRY_ASSIGN(auto spelling,
+             database.prepare(
+                 "WITH spellings(id) AS (SELECT ?1 UNION SELECT printf('%.3s%0*d%s', ?1, column1, substr(?1, 4),"
+                 "  ltrim(substr(?1, 4), '0123456789')) FROM (VALUES (7), (8)), main.network WHERE rules_number >= ?2) "
+                 "SELECT id FROM spellings WHERE ?3 <> '' OR EXISTS (SELECT 1 FROM main.prefixes_holders h"
+                 "  JOIN main.participants p ON p.key = participant"
+                 "  WHERE h.key = substr(?1, 1, 2) AND (unconnected OR connected IS NOT NULL)) "
+                 "ORDER BY EXISTS (SELECT 1 FROM main.certificates WHERE key = spellings.id) DESC,"
+                 "  (SELECT max(state <> 'voided') FROM main.certificates WHERE printed_number = spellings.id) DESC,"
+                 "  id <> ?1"));
+  spelling.bind(0, std::string_view(whole.empty() ? padded : whole))
+      .bind(1, std::int64_t{first_version_with(RulesFeature::kDigitsAsPrinted)})
+      .bind(2, std::string_view(whole));
+  TRY_ASSIGN(const bool is_number, spelling.step());
+  return is_number ? spelling.text(0) : "";
+}
 
 Result<std::string> certificate_id_of(Database& database, const std::string& number) {
   TRY_ASSIGN(auto records, database.prepare(kCertificatesOfNumberSql));
@@ -72,8 +79,9 @@ Result<std::string> certificate_id_of(Database& database, const std::string& num
   TRY(more);
   const std::vector<std::string>& ids = in_use.empty() ? voided : in_use;
   if (ids.empty()) {
-    TRY_ASSIGN(const std::string advice, advice_on_leading_zeros(records, number));
-    return fail(Reason::NOT_FOUND, "number", "the certificate " + quoted_excerpt(number) + " was not found", advice);
+    if (const auto stored = stored_number(database, number); stored && !stored->empty() && *stored != number)
+      return certificate_id_of(database, *stored);
+    return fail(Reason::NOT_FOUND, "number", "the certificate " + quoted_excerpt(number) + " was not found");
   }
   if (ids.size() == 1) return ids.front();
   return fail(Reason::BAD_REQUEST, "number",

@@ -9,6 +9,10 @@
 
 namespace kimberlite::tables {
 
+/// Returns a typed number or id with the leading zeros that it has in the tables, or "" if facts::whole_number() would
+/// refuse it. A file of tables has no state from which that function could read. Fails with the database's errors.
+Result<std::string> stored_number(Database& database, const std::string& typed);
+
 /// Returns the id of the certificate that `number` names, which is an id or the printed number of a recorded
 /// certificate. Voided records count only if the printed number has no others. Fails with NOT_FOUND, or with
 /// BAD_REQUEST, listing the ids, if the printed number has several records.

@@ -1,10 +1,12 @@
 // Tests trade with a participant that is not connected on a real node of a members-only network: through gRPC, which
 // the command line uses, and through HTTP. tests/unit/prepare/recorded_certificates_test.cc covers the details.
+#include <absl/strings/str_split.h>
 #include <gtest/gtest.h>
 
 #include <boost/json.hpp>
 #include <ctime>
 #include <string>
+#include <utility>
 
 #include "proto/base/civil_time.h"
 #include "proto/keys/access_token.h"
@@ -133,6 +135,38 @@ TEST_F(RecordingOnANode, AnOfficeRecordsConfirmsAndReexportsByThePrintedNumber) 
   EXPECT_TRUE(wait_until(kWaitTimeoutMs,
                          [&] { return request(&office, "/v1/today?format=atom").body.contains("/AO-0000124-AE\""); }));
   EXPECT_TRUE(request(&office, "/v1/certificates?format=html").body.contains("trace?number=AO-0000124-AE"));
+}
+
+TEST_F(RecordingOnANode, EveryCommandAndRouteAcceptsTheDigitsAsPrinted) {
+  const cli::Signer office = network_.wallet().office("IN", "IN-AUTHORITY").value();
+  EXPECT_EQ(checked("AO-004911", "verdict"), "not_connected");
+  EXPECT_EQ(tried(office, printed("AO-004911", "IN", "AO")).at("event").at("number"), "AO-0004911");
+  const std::string goods = " --as IN --carats 8 --usd 900 --parcels 1 --hs 710231 --yes";
+  const std::string out = " --out " + (network_.configuration("BW").parent_path() / "proven").string();
+  const std::pair<std::string, const char*> commands[] = {
+      {"record AO-004911 --origin Angola --importer-trader IN-TRADER-01 --issue-date " + today() + goods, "AO-0004911"},
+      {"correct certificate AO-004911 --hs 710221 --cause Mistyped --as IN --yes", "AO-0004911-IN"},
+      {R"(send {"action":"receipt.hold","number":"AO-004911","cause":"Valuation"} --as IN)", "AO-0004911-IN"},
+      {"confirm AO-004911 --carats 8 --cause Inspected --as IN --yes", "AO-0004911-IN"},
+      {"issue IN-000017 --importer Belgium --basis reexport --source AO-004911:8 --exporter-trader IN-TRADER-01" +
+           goods,
+       "The ledger writes IN-000017 as IN-0000017."},
+      {"show AO-004911", "710221"},
+      {"check AO-004911 --revision 2", "kimberlite show AO-0004911"},
+      {"query check number=AO-004911", "AO-0004911"},
+      {"prove AO-004911 --custody" + out + ".custody", "AO-0004911-IN"},
+      {"prove AO-004911" + out, "AO-0004911-IN"},
+      {"history AO-004911", "receipt.confirm"},
+      {"trace AO-004911", "IN-0000017"}};
+  for (const auto& [command, expected] : commands) {
+    const std::string output = run_cli_checked(network_, absl::StrSplit(command, ' ')).output;
+    EXPECT_TRUE(output.contains(expected)) << command << '\n' << output;
+  }
+  for (const std::string route : {"/v1/check?number=", "/v1/trace?number=", "/v1/custody/"}) {
+    EXPECT_TRUE(request(&office, route + "AO-004911").body.contains("AO-0004911-IN")) << route;
+    EXPECT_GE(request(&office, route + "IN-000017").status, 400U) << route << ": the number may have lost a digit";
+  }
+  EXPECT_TRUE(request(&office, "/v1/search?text=AO-004911").body.contains("AO-0004911-IN"));
 }
 
 }  // namespace

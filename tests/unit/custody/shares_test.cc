@@ -379,11 +379,12 @@ TEST_F(SharesTest, AFileWithoutTheColumnsOfRulesVersion5CanBeTraced) {
   EXPECT_THAT(shares("AE-0000001"), ElementsAre("BW|100|10000"));
 }
 
-TEST_F(SharesTest, AnUnknownNumberNamesItsOtherSpelling) {
+TEST_F(SharesTest, FindsANumberWithOtherLeadingZeros) {
   insert("AO-0000123-IN", 100, "AO");
   insert("NA-00000123-IN", 100, "NA");
-  EXPECT_THAT(lines("trace?number=AO-00000123", {}), ElementsAre(testing::HasSubstr("has AO-0000123.")));
-  EXPECT_THAT(lines("trace?number=NA-0000123-IN", {}), ElementsAre(testing::HasSubstr("has NA-00000123-IN.")));
+  run("UPDATE certificates SET printed_number = replace(key, '-IN', ''); UPDATE network SET rules_number = 5");
+  EXPECT_THAT(lines("trace?number=AO-00000123", {"number"}), ElementsAre("AO-0000123-IN"));
+  EXPECT_THAT(lines("trace?number=NA-0000123-IN", {"number"}), ElementsAre("NA-00000123-IN"));
 }
 
 TEST_F(SharesTest, NoStatementScansAStoredTable) {

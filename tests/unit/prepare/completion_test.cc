@@ -67,6 +67,58 @@ TEST_F(Completion, UsesTheOfficesDateWithinTheAllowedSlack) {
       << "the date from the file takes precedence";
 }
 
+TEST_F(Completion, DatesAStepByTheOfficesDayOnlyWhereTheRulesAcceptIt) {
+  using enum v1::CertificateState;
+  const auto check = [&](std::uint32_t rules, v1::CertificateState state, const char* action, bool has_date) {
+    SCOPED_TRACE(action + std::to_string(rules));
+    world_ = test::new_world(rules);
+    test::certificate_in(world_, state);
+    v1::NetworkRecord network = world_.state().record<v1::NetworkRecord>("network");
+    network.mutable_parameters()->set_issue_date_slack_days(1);
+    world_.state().put("network", network);
+    const json::object typed{{"action", action}, {"number", kNumber}};
+    const auto on = [&](int days, bool happens_today = true) {
+      return complete(world_.state(), world_.now(),
+                      {.holder = "", .day = world_.today() + days, .happens_today = happens_today},
+                      event_from_json(typed).value(), typed);
+    };
+    const char* name = state == CERTIFICATE_STATE_ISSUED ? "ship_date" : "receipt_date";
+    EXPECT_EQ(text_at(event_to_json(on(1).event), name), has_date ? date(1) : "");
+    EXPECT_FALSE(on(1, false).filled.contains(name)) << "the event is saved";
+    for (const int days : {-1, 0, 2}) EXPECT_FALSE(on(days).filled.contains(name)) << days;
+    const json::object first_attempt = event_to_json(on(1).undated());
+    world_.advance_days(1);
+    EXPECT_EQ(text_at(on(-1).filled, name), has_date ? date(-1) : "");
+    EXPECT_EQ(event_to_json(on(1).undated()), first_attempt);
+  };
+  for (const std::uint32_t rules : {3U, 4U, 5U}) {
+    check(rules, CERTIFICATE_STATE_ISSUED, "cert.ship", rules >= 4);
+    check(rules, CERTIFICATE_STATE_SHIPPED, "receipt.confirm", rules >= 4);
+    check(rules, CERTIFICATE_STATE_CONFIRMED_SHORT, "receipt.supplement", rules >= 5);
+  }
+}
+
+TEST_F(Completion, ReplacesAMemberStateOnlyAsATradingPartner) {
+  const json::object values = filled(R"({"action":"cert.issue","importer":"Belgium","origin":"Finland"})");
+  EXPECT_EQ(text_at(values, "importer"), "EC");
+  EXPECT_FALSE(values.contains("origin"));
+}
+
+TEST_F(Completion, GivesASingleHsCodeTheTotals) {
+  test::certificate_in(world_, v1::CERTIFICATE_STATE_SHIPPED);
+  json::object typed = object(R"({"number":"BW-0000001","carats":"9.00","hs":[{"hs":"710221"}]})");
+  for (const std::string action : {"cert.correct", "correct.certificate", "cert.issue"}) {
+    typed["action"] = action;
+    if (action == "cert.issue") typed["usd"] = "1000000.00";
+    const auto completed = complete(world_.state(), world_.now(), {}, event_from_json(typed).value(), typed);
+    EXPECT_EQ(json_text(event_to_json(completed.event).at("hs")), "710221 9.00 1000000.00") << action;
+  }
+  typed["hs"].as_array().push_back(json::object{{"hs", "710231"}});
+  const auto several = event_from_json(typed);
+  ASSERT_FALSE(several);
+  EXPECT_EQ(several.error().field, "hs");
+}
+
 TEST_F(Completion, ComputesExpiryFromTheGivenIssueDate) {
   const json::object issue{{"action", "cert.issue"}, {"number", kNumber}, {"issue_date", date(-3)}};
   const auto completed = complete(world_.state(), world_.now(), {}, event_from_json(issue).value(), issue);

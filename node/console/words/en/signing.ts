@@ -43,7 +43,6 @@ export const signingTexts = {
       'put semicolons between them.',
   list_cut: 'The spreadsheet has shortened a long number to {text}. Format the column as text, then enter the full ' +
       'number again.',
-  number_meant: 'Did you mean {number}?',
   go_on: 'Continue',
   new_title: 'New certificate',
   import_title: 'Record an import from a paper certificate',
