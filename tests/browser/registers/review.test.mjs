@@ -353,8 +353,10 @@ test('a printed certificate that was reported as forged is recorded, but only an
   });
   await upload(importHeadings, importRow('AO-0000025', 'Angola,Botswana'));
   await browser.see('the receipt will not be confirmed');
-  const {logged} = await signAndCompare();
-  assert.deepEqual(logged.map(({action}) => action), ['cert.record']);
+  const from = await logSize();
+  await browser.press('Sign 1 certificate');
+  await browser.see('1 row was not completed');
+  assert.deepEqual((await loggedEvents(from)).map(({action}) => action), ['cert.record']);
   await browser.press('Decide separately');
   await browser.find('form.event');
   await browser.press('Continue');
