@@ -3,7 +3,7 @@ import {Ledger} from '../api/ledger';
 import {concernPanel, levelTag, uncheckedLine} from '../concerns/panel';
 import {certificateLink, papersLink} from '../records/certificate_link';
 import {Warning} from '../signing/completion';
-import {OmittedRow, showReview} from '../signing/review_step';
+import {omittedItem, OmittedRow, showReview} from '../signing/review_step';
 import {Child, h} from '../ui/dom';
 import {card, padded} from '../ui/layout';
 import {Progress} from '../ui/progress';
@@ -154,16 +154,19 @@ function concernsOfRows(rows: Row[], countries: Map<string, string>): Child {
   ];
 }
 
-/// Lists the first faulty rows, and then offers all of them as a file. Calls `redraw` if the user signs one by itself.
+/// Calls `redraw` if the user signs the row by itself.
+function omittedRow(ledger: Ledger, register: CheckedRegister, row: Row, redraw: () => void): OmittedRow {
+  return {title: rowName(row), text: faultText(row, register), actions: decisionButton(ledger, row, redraw)};
+}
+
+/// Lists the first faulty rows, and then offers all of them as a file.
 function omittedRows(ledger: Ledger, register: CheckedRegister, redraw: () => void): OmittedRow[] {
   const {rows, saveFaults} = register;
   const faulty = faultyRows(rows);
   if (faulty.length === 0) return [];
   const more = faulty.length - shownMax;
-  const omitted = (row: Row) =>
-      ({title: rowName(row), text: faultText(row, register), actions: decisionButton(ledger, row, redraw)});
   return [
-    ...faulty.slice(0, shownMax).map(omitted), {
+    ...faulty.slice(0, shownMax).map((row) => omittedRow(ledger, register, row, redraw)), {
       title: more > 0 ? translate('register_more_faults', {count: count(more)}) : translate('register_correct_title'),
       text: translate(faulty.some(isStopped) ? 'register_stopped_text' : 'register_correct_text'),
       actions: saveFaults()
@@ -253,8 +256,7 @@ export function reviewRegister(ledger: Ledger, register: CheckedRegister, done: 
 function signingResult(ledger: Ledger, register: CheckedRegister, sent: Row[], redraw: () => void): Child {
   const {rows, saveFaults} = register;
   const faulty = faultyRows(rows);
-  const fault = (row: Row) =>
-      h('li', {}, h('b', {}, rowName(row)), h('p', {}, faultText(row, register)), decisionButton(ledger, row, redraw));
+  const fault = (row: Row) => omittedItem(omittedRow(ledger, register, row, redraw));
   const faults = card(
       translateCount(
           faulty.some(({wasRecorded}) => wasRecorded) ? 'register_unfinished' : 'register_refused', faulty.length),

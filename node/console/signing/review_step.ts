@@ -49,16 +49,17 @@ export interface Review {
   isNarrow?: boolean;          ///< true for the width of a form
 }
 
+export const omittedItem = ({title, text, actions}: OmittedRow) =>
+    h('li', {class: 'row'}, h('div', {class: 'grow'}, h('b', {}, title), text ? h('p', {}, text) : null),
+      actions ? h('div', {class: 'row noprint'}, actions) : null);
+
 function omittedCard({omitted}: Review): HTMLElement|null {
   if (!omitted || omitted.rows.length === 0) return null;
-  const item = ({title, text, actions}: OmittedRow) =>
-      h('li', {class: 'row'}, h('div', {class: 'grow'}, h('b', {}, title), text ? h('p', {}, text) : null),
-        actions ? h('div', {class: 'row noprint'}, actions) : null);
   return h(
       'section', {class: 'card blocked omitted'},
       h('header', {class: 'row'}, h('h2', {}, icon('stop'), omitted.title),
         omitted.note ? h('span', {class: 'end soft'}, omitted.note) : null),
-      h('ul', {class: 'list'}, omitted.rows.map(item)));
+      h('ul', {class: 'list'}, omitted.rows.map(omittedItem)));
 }
 
 function warningsBox({warnings = [], warningsTitle}: Review): HTMLElement|null {
