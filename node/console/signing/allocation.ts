@@ -4,7 +4,7 @@ import type * as api from 'generated/api';
 import {Refusal, refusalFrom, RefusalJson} from '../api/ledger';
 import {concernChips} from '../concerns/chips';
 import {Concern} from '../concerns/concern';
-import {Fields, hundredths} from '../proof/wire';
+import {hundredths} from '../proof/wire';
 import {Names} from '../records/correction_changes';
 import {originsText, territoryName} from '../records/origins';
 import {Child, h} from '../ui/dom';
@@ -23,12 +23,6 @@ const weightOf = (text: string) => carats(centicarats(text));
 /// Returns a text that is equal for two allocations if they take the same carats from the same lots.
 export function drawsOf(allocation: Allocation|undefined): string {
   return JSON.stringify(allocation?.lots.filter((lot) => !lot.left_out).map((lot) => [lot.source, lot.taken_carats]));
-}
-
-/// Returns a completed event without what its allocation `filled` in, so that the node allocates it again.
-export function withoutAllocation(event: Fields, filled: string[]): Fields {
-  const derived = ['sources', 'origin', 'origins', 'unknown_origin'].filter((name) => filled.includes(name));
-  return Object.fromEntries(Object.entries(event).filter(([name]) => !derived.includes(name)));
 }
 
 /// Like refusalFrom(), but states the weights in the user's language if the allocation has failed.

@@ -6,6 +6,8 @@ import {isOwnNodeOffice, namesOf, notesOn, postNote} from '../records/notes';
 import {navigate} from '../ui/router';
 import {saveFile} from '../ui/save_file';
 
+import {Completed} from './completion';
+
 /// Drafts are stored as office notes (records/notes.ts) under this subject.
 const about = 'draft';
 
@@ -14,6 +16,13 @@ export interface Draft {
   at: string;
   by: string;
   event: Fields;
+}
+
+/// Returns a completed event without the day and the lots that the node chose, because a colleague signs it later.
+export function draftOf(event: Fields, {filled, allocation}: Completed): Fields {
+  const chosen = ['ship_date', 'receipt_date', ...allocation ? ['sources', 'origin', 'origins', 'unknown_origin'] : []];
+  return Object.fromEntries(
+      Object.entries(event).filter(([name]) => !(chosen.includes(name) && filled.includes(name))));
 }
 
 /// Stores the draft on the node and returns true if that node belongs to the user's participant and the user has an

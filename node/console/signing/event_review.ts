@@ -23,10 +23,10 @@ import {alertBox} from '../ui/status';
 import {closeStep, extendNotice, openStep, showNotice} from '../ui/step';
 import {actionLabel, optionalText, translate} from '../words/words';
 
-import {allocationCard, drawsOf, refusalWith, withoutAllocation} from './allocation';
+import {allocationCard, drawsOf, refusalWith} from './allocation';
 import {complete, warningId} from './completion';
 import {correctionCards, finalPartiesCard, mayCorrect, uncorrectableNote} from './correction_review';
-import {shareDraft} from './drafts';
+import {draftOf, shareDraft} from './drafts';
 import {EncryptionCheck} from './encryption';
 import {FollowUp} from './follow_up';
 import {hasNewConcerns, Reviewed} from './reassessment';
@@ -125,7 +125,7 @@ async function prepare(
       kind: eventKind(schema, event),
       event,
       signed,
-      draft: allocation && withoutAllocation(event, completed.filled),
+      draft: draftOf(event, completed),
       shown: {...plain, ...text?.fields},
       warnings: completed.warnings.map(({text}) => text),
       reviewed: plain['number'] || correction || allocation ? {
