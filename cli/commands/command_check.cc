@@ -264,14 +264,12 @@ CommandResult check_unsigned_receipt(const Context& context, const std::vector<s
   if (!printed && report.certificate &&
       (report.certificate->corrections() > 0 ||
        std::ranges::any_of(report.certificate->history(), facts::is_amendment_line)))
-    return context.report(
-        {Reason::PROOF_INVALID, "CODE", "the code is not that of the current receipt",
-         "The certificate was corrected, so the print may be out of date. Do not accept it, and ask for a new one."},
-        ExitCode::kVerificationFailed);
+    return fail(
+        Reason::PROOF_INVALID, "CODE", "the code is not that of the current receipt",
+        "The certificate was corrected, so the print may be out of date. Do not accept it, and ask for a new one.");
   if (!printed)
-    return context.report({Reason::PROOF_INVALID, "CODE", "the code does not belong to a receipt on this ledger",
-                           "Scan it again. If the result is the same, do not accept the receipt."},
-                          ExitCode::kVerificationFailed);
+    return fail(Reason::PROOF_INVALID, "CODE", "the code does not belong to a receipt on this ledger",
+                "Scan it again. If the result is the same, do not accept the receipt.");
   const std::string carats = format_hundredths(printed->certificate.received_centicarats());
   if (context.options.json) {
     json::object response{{"number", printed->certificate.number()},
@@ -309,46 +307,40 @@ void mark_false_seed(facts::CertificateAssessment& assessment) {
 CommandResult check_printed_code(const Context& context, const std::vector<std::string>& parts) {
   TRY_ASSIGN(const auto genesis, as_usage_error(load_home_genesis(context.options)));
   if (parts.size() == kReceiptCodeParts && parts[1].empty()) return check_unsigned_receipt(context, parts);
-  const auto code = parse_printed_code(parts, genesis);
-  if (!code)
-    return context.report(
-        code.error(), code.error().reason == Reason::BAD_REQUEST ? ExitCode::kUsage : ExitCode::kVerificationFailed);
+  TRY_ASSIGN(const auto code, parse_printed_code(parts, genesis));
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   Result<LedgerReport> report =
-      ask_ledger(context, config, {.number = code->number, .stated_centicarats = {}, .revision = code->revision},
-                 code->envelope, receipt_token_in(parts));
+      ask_ledger(context, config, {.number = code.number, .stated_centicarats = {}, .revision = code.revision},
+                 code.envelope, receipt_token_in(parts));
   const bool is_answered = report && report->has_envelope.has_value();
   const bool on_ledger = is_answered && *report->has_envelope;
   const bool is_missing = is_answered && !on_ledger;
-  const std::string office = founding_office(*code, genesis);
+  const std::string office = founding_office(code, genesis);
   const std::string issuer = report ? describe_issuer_contact(report->assessment) : "";
   if (is_missing && office.empty())
-    return context.report(
-        {Reason::PROOF_INVALID, "CODE",
-         "the ledger has not accepted the signed event, and the genesis document does not list its key",
-         "Do not trust the printed certificate." + (issuer.empty() ? "" : " " + issuer + ".")},
-        ExitCode::kVerificationFailed);
+    return fail(Reason::PROOF_INVALID, "CODE",
+                "the ledger has not accepted the signed event, and the genesis document does not list its key",
+                "Do not trust the printed certificate." + (issuer.empty() ? "" : " " + issuer + "."));
   if (!is_answered && office.empty())
-    return context.report(
-        {Reason::UNAVAILABLE, "CODE",
-         "the genesis document does not list the key that signed this code, and no node confirmed the code",
-         "Check it again when a node responds."});
-  json::object fields = signed_fields(*code, genesis);
+    return fail(Reason::UNAVAILABLE, "CODE",
+                "the genesis document does not list the key that signed this code, and no node confirmed the code",
+                "Check it again when a node responds.");
+  json::object fields = signed_fields(code, genesis);
   const bool lacks_value = fields.contains("usd") && fields.at("usd").is_null();
-  const bool has_false_seed = lacks_value && !code->seed.empty();
+  const bool has_false_seed = lacks_value && !code.seed.empty();
   if (has_false_seed && report) mark_false_seed(report->assessment);
-  const bool was_corrected = was_corrected_since(*code, report);
-  const bool is_receipt = code->event().has_receipt_confirm();
+  const bool was_corrected = was_corrected_since(code, report);
+  const bool is_receipt = code.event().has_receipt_confirm();
   const bool is_proposal = on_ledger && report->assessment.of_revision == v1::PAPER_VERDICT_NOT_IN_EFFECT;
   std::string receipt;
   if (is_receipt && on_ledger && report->certificate)
     receipt =
         report->receipt ? facts::describe_receipt(*report->receipt) : facts::describe_receipt(*report->certificate);
   if (context.options.json) {
-    json::object response{{"number", code->number},
-                          {"envelope_id", code->envelope->id().hex()},
-                          {"participant", code->envelope->envelope().participant()},
-                          {"action", event_name(code->event())},
+    json::object response{{"number", code.number},
+                          {"envelope_id", code.envelope->id().hex()},
+                          {"participant", code.envelope->envelope().participant()},
+                          {"action", event_name(code.event())},
                           {"on_ledger", is_answered ? json::value(on_ledger) : json::value()},
                           {"corrected", was_corrected},
                           {"event", std::move(fields)}};
@@ -367,14 +359,14 @@ CommandResult check_printed_code(const Context& context, const std::vector<std::
     } else {
       context.out << "The office " << printable(office) << describe_unconfirmed_code(is_receipt, is_answered) << '\n';
     }
-    if (!is_answered && code->revision > 1U)
+    if (!is_answered && code.revision > 1U)
       context.out << "The code proposes a revision. Only a node can tell whether it took effect, and is the latest.\n";
     if (!on_ledger && !is_receipt && !issuer.empty()) context.out << issuer << '\n';
     if (was_corrected)
       context.out << "NOTE: the certificate was corrected later; for the current figures, run `kimberlite show "
-                  << code->number << "`\n";
+                  << code.number << "`\n";
     if (lacks_value)
-      fields["usd"] = has_false_seed ? "DOES NOT OPEN" : describe_missing_seed(context, *code, genesis, report);
+      fields["usd"] = has_false_seed ? "DOES NOT OPEN" : describe_missing_seed(context, code, genesis, report);
     if (is_receipt)
       context.out << "\nThe office signed these values when it confirmed the import:\n\n";
     else if (is_proposal || was_corrected)
@@ -388,17 +380,15 @@ CommandResult check_printed_code(const Context& context, const std::vector<std::
     record_fields(std::move(fields)).print(context.out);
   }
   if (has_false_seed)
-    return context.report({Reason::PROOF_INVALID, "CODE", "the code's seed does not open the signed value",
-                           "Do not trust the printed dollars."},
-                          ExitCode::kVerificationFailed);
+    return fail(Reason::PROOF_INVALID, "CODE", "the code's seed does not open the signed value",
+                "Do not trust the printed dollars.");
   return is_missing || is_proposal ? ExitCode::kNotFound : ExitCode::kOk;
 }
 
 CommandResult check_code_or_number(const Context& context, const std::string& text, const std::string& revision) {
   const std::vector<std::string> parts = absl::StrSplit(text.substr(text.rfind('#') + 1), '.');
   if (!revision.empty() && parts.size() > 1)
-    return context.report({Reason::BAD_REQUEST, "--revision", "a QR code states its own revision", "Omit the option."},
-                          ExitCode::kUsage);
+    return fail(Reason::BAD_REQUEST, "--revision", "a QR code states its own revision", "Omit the option.");
   if (!revision.empty()) return check_revision(context, parts[0], revision);
   if (parts.size() == 2 && facts::parse_revision(parts[1])) return check_revision(context, parts[0], parts[1]);
   return check_printed_code(context, parts);

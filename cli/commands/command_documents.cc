@@ -73,7 +73,7 @@ void print_downloaded(const Context& context, const v1::DocumentRecord& record, 
   if (!record.review().empty()) context.out << '\n' << describe_review_report(record) << '\n';
 }
 
-Result<void> get_document(const Context& context, const DocumentGetArguments& arguments) {
+CommandResult get_document(const Context& context, const DocumentGetArguments& arguments) {
   TRY_ASSIGN(const auto finder, DocumentFinder::create(context));
   TRY_ASSIGN(const auto found, finder.find(arguments.document));
   const v1::DocumentRecord& best = found.records.front();
@@ -89,7 +89,7 @@ Result<void> get_document(const Context& context, const DocumentGetArguments& ar
   TRY(file.content().copy_to(path, is_public ? kPublicMode : kSecretMode, arguments.may_replace));
   // All records have the same digest, so a review's signatures also hold for another party's copy.
   print_downloaded(context, best.review().empty() ? source : best, path, found.is_link_proven);
-  return {};
+  return ExitCode::kOk;
 }
 
 /// What the ledger knows about one file.
@@ -242,10 +242,7 @@ void add_document_commands(CLI::App& app, Context& context) {
       "documents`.\nThe exit code is 7 if there is no such document, if you may not read it or if it is withdrawn, 3 "
       "if "
       "no node has the file, and 4 if a node sent a wrong file and no other node had the right one.");
-  context.on_run(*get, [&context, arguments] {
-    const auto got = get_document(context, *arguments);
-    return got ? ExitCode::kOk : context.report(got.error());
-  });
+  context.on_run(*get, [&context, arguments] { return get_document(context, *arguments); });
   auto* check = group.add_subcommand("check", "Show which records cite a file, and who signed them");
   const auto file = std::make_shared<std::string>();
   check->add_option("FILE", *file, "The file to look up, or its SHA-256 digest")->required();

@@ -465,7 +465,7 @@ CommandResult check_document(const Context& context, const GenesisCheckArguments
   if (!comparison.contradicts)
     return context.report(Error{Reason::NOT_FOUND, arguments.file, problems}, ExitCode::kVerificationFailed);
   problems.add_remedy("Do not start a node with this document.");
-  return context.report(Error{Reason::PROOF_INVALID, arguments.file, problems});
+  return fail(Reason::PROOF_INVALID, arguments.file, problems);
 }
 
 void add_genesis_check(CLI::App& network, Context& context) {

@@ -81,10 +81,9 @@ CommandResult make_viewing_key(const Context& context, const std::string& file) 
 
 CommandResult make_token_key_file(const Context& context, const std::string& file, const std::string& uri) {
   if (std::filesystem::path(file).filename() == "node.key")
-    return context.report(
-        Error{Reason::BAD_REQUEST, file,
-              "a node key cannot be stored on a hardware token, because the node signs its votes unattended",
-              "Create the key with `kimberlite keys new`."});
+    return fail(Reason::BAD_REQUEST, file,
+                "a node key cannot be stored on a hardware token, because the node signs its votes unattended",
+                "Create the key with `kimberlite keys new`.");
   TRY_ASSIGN(const auto tested, test_token_key(uri, file, context.err));
   const PublicKey& key = tested.public_key;
   TRY(save_token_key(file, tested.uri, key));
@@ -109,14 +108,13 @@ CommandResult make_token_key_file(const Context& context, const std::string& fil
 CommandResult change_passphrase(const Context& context, const std::string& file, bool protect) {
   TRY(protect ? check_not_node_key(file) : Result<void>());
   if (is_viewing_key_file(file))
-    return context.report(Error{Reason::BAD_REQUEST, file,
-                                "a viewing key cannot have a passphrase, because the node reads it unattended",
-                                "Keep its copies on encrypted storage instead."});
+    return fail(Reason::BAD_REQUEST, file,
+                "a viewing key cannot have a passphrase, because the node reads it unattended",
+                "Keep its copies on encrypted storage instead.");
   TRY_ASSIGN(const auto key, load_key(file, context.err));
   if (!key.holds_secret())
-    return context.report(Error{Reason::BAD_REQUEST, file,
-                                "this key is on a hardware token, which uses a PIN instead of a passphrase",
-                                "Change the PIN with the token's own software."});
+    return fail(Reason::BAD_REQUEST, file, "this key is on a hardware token, which uses a PIN instead of a passphrase",
+                "Change the PIN with the token's own software.");
   std::optional<SecretText> passphrase;
   if (protect) {
     TRY_ASSIGN(auto chosen, new_passphrase(file));
@@ -163,9 +161,8 @@ CommandResult show_keys(const Context& context, std::vector<std::string> files, 
     for (std::string& file : key_files_under(home_viewing_keys(context.options.home))) files.push_back(std::move(file));
   }
   if (files.empty())
-    return context.report(Error{Reason::BAD_REQUEST, context.options.home + "/keys",
-                                "the home folder contains no key files",
-                                "Specify another folder with --home, or create a key with `kimberlite keys new`."});
+    return fail(Reason::BAD_REQUEST, context.options.home + "/keys", "the home folder contains no key files",
+                "Specify another folder with --home, or create a key with `kimberlite keys new`.");
   Table table({"file", "public key", "key digest"});
   json::array list;
   for (const auto& file : files) {

@@ -23,16 +23,6 @@ namespace {
 
 namespace json = boost::json;
 
-template <typename Record, typename Visit>
-Result<void> for_each_parsed_record(const Context& context, const ClientConfig& config, const std::string& prefix,
-                                    Visit visit) {
-  return for_each_record(config, context.timeout_ms(), prefix, [&](const std::string&, const std::string& value) {
-    Record record;
-    if (record.ParseFromString(value)) visit(std::move(record));
-    return true;
-  });
-}
-
 /// Returns the last millisecond of `day`, or the current ledger time if `day` is empty.
 Result<TimeMs> requested_time(const Context& context, const ClientConfig& config, const std::string& day) {
   if (!day.empty()) {
@@ -56,17 +46,16 @@ CommandResult show_membership(const Context& context, const std::string& day) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   TRY_ASSIGN(const auto time, requested_time(context, config, day));
   std::map<std::string, std::vector<v1::MeasureRecord>> measures;
-  auto read = for_each_parsed_record<v1::MeasureRecord>(context, config, "measure/", [&](v1::MeasureRecord measure) {
-    measures[measure.target()].push_back(std::move(measure));
-  });
-  TRY(read);
+  TRY(for_each_parsed_record<v1::MeasureRecord>(
+      config, context.timeout_ms(), "measure/",
+      [&](v1::MeasureRecord measure) { measures[measure.target()].push_back(std::move(measure)); }));
   TRY_ASSIGN(const auto chair, fetch_acting_chair(config, context.timeout_ms(), time));
 
   Table table({"code", "name", "status", "powers"});
   std::uint64_t member_count = 0;
   std::uint64_t unconnected_count = 0;
-  read = for_each_parsed_record<v1::ParticipantRecord>(
-      context, config, "participant/", [&](const v1::ParticipantRecord& one) {
+  TRY(for_each_parsed_record<v1::ParticipantRecord>(
+      config, context.timeout_ms(), "participant/", [&](const v1::ParticipantRecord& one) {
         const ledger::MembershipStatus membership_status =
             ledger::membership_status_at(one, measures[one.code()], time);
         if (membership_status == ledger::MembershipStatus::kNotAdmitted) return;
@@ -90,8 +79,7 @@ CommandResult show_membership(const Context& context, const std::string& day) {
           const std::string status = is_connected ? name : name + ", not connected";
           table.add({one.code(), one.name(), withdraws ? status + ", withdraws at " + end : status, powers});
         }
-      });
-  TRY(read);
+      }));
   if (context.options.json) return ExitCode::kOk;
   table.print(context.out);
   context.out << '\n' << format_count(member_count) << " participants at " << format_time(time);

@@ -177,9 +177,8 @@ CommandResult prove(const Context& context, const ProveOptions& options) {
                                    [&](NodeClient& node) { return node.prove(key, !options.no_related); });
   TRY(proof);
   if (proof->key() != key) {
-    return context.report(Error{Reason::PROOF_INVALID, "key",
-                                "the node returned a proof for " + proof->key() + " instead of " + key,
-                                "Do not trust this node. Choose another one with --node."});
+    return fail(Reason::PROOF_INVALID, "key", "the node returned a proof for " + proof->key() + " instead of " + key,
+                "Do not trust this node. Choose another one with --node.");
   }
   const std::string bytes = proof_without_outside_signatures(serialize_canonical(*proof), genesis);
   const std::string file = options.out.empty() ? default_file(key) : options.out;
@@ -203,16 +202,14 @@ CommandResult prove_custody(const Context& context, const ProveOptions& options)
   if (const auto key = state_key_of(number); key && key->starts_with(kProvenCertificate))
     number = key->substr(kProvenCertificate.size());
   else if (!is_holder_code(number) || parse_typed_id(number).suggestion.empty())  // The node decides on a short number.
-    return context.report(Error{Reason::BAD_REQUEST, "NUMBER", "only a certificate has a chain of custody",
-                                "Give its number, such as BW-0002601."},
-                          ExitCode::kUsage);
+    return fail(Reason::BAD_REQUEST, "NUMBER", "only a certificate has a chain of custody",
+                "Give its number, such as BW-0002601.");
   TRY_ASSIGN(const auto bytes, fetch_evidence(context, number, !options.no_related));
   const auto evidence = verify_evidence_file(bytes);
   const std::string id = evidence ? evidence->proven.key.substr(kProvenCertificate.size()) : number;
   if (!facts::may_name(number, id))
-    return context.report(Error{Reason::PROOF_INVALID, "key",
-                                "the node returned the evidence for " + id + " instead of " + number,
-                                "Do not trust this node. Choose another one with --node."});
+    return fail(Reason::PROOF_INVALID, "key", "the node returned the evidence for " + id + " instead of " + number,
+                "Do not trust this node. Choose another one with --node.");
   const std::string file = options.out.empty() ? id + std::string(custody::kEvidenceExtension) : options.out;
   TRY_ASSIGN(const ExitCode checked, report_verified_file(context, evidence, {file}, trusted_network(context, {})));
   if (checked != ExitCode::kOk) return checked;

@@ -48,12 +48,8 @@ Result<guidance::TradeDraft> draft_quarter(const Context& context, const ClientC
   TRY_ASSIGN(ValueReader values, ValueReader::create(context.options, config, &genesis));
   values.read_as_signer(arguments.party);
   const auto for_each_certificate = [&](const auto& visit) {
-    return for_each_record(config, context.timeout_ms(), ledger::key_of<v1::CertificateRecord>(),
-                           [&](const std::string&, const std::string& value) {
-                             v1::CertificateRecord certificate;
-                             if (certificate.ParseFromString(value)) visit(certificate);
-                             return true;
-                           });
+    return for_each_parsed_record<v1::CertificateRecord>(config, context.timeout_ms(),
+                                                         ledger::key_of<v1::CertificateRecord>(), visit);
   };
   const auto open = [&](const v1::CertificateRecord& certificate, const v1::ConfidentialValue& value) {
     values.fetch_seeds(certificate);

@@ -380,9 +380,8 @@ CommandResult list(const Context& context, const ListOptions& options) {
   const RecordList& wanted = list_named(options.kind);
   const bool has_filter = !(options.state.empty() && options.exporter.empty() && options.importer.empty());
   if (options.kind != kCertificateList && has_filter) {
-    return context.report(Error{Reason::BAD_REQUEST, options.kind,
-                                "--state, --exporter and --importer apply only to certificates",
-                                "Remove these options."});
+    return fail(Reason::BAD_REQUEST, options.kind, "--state, --exporter and --importer apply only to certificates",
+                "Remove these options.");
   }
   for (const std::string* code : {&options.exporter, &options.importer}) TRY(check_participant(context, config, *code));
   TRY_ASSIGN(auto values, as_usage_error(ValueDisplay::create(context.options, config)));
@@ -469,8 +468,8 @@ Result<v1::GetEnvelopeResponse> find_envelope(const ClientConfig& config, std::i
 CommandResult show_envelope_outcome(const Context& context, const std::string& id_text) {
   const auto id = Digest::from_hex(id_text);
   if (!id)
-    return context.report(Error{Reason::BAD_REQUEST, "ID", "this is not an envelope id",
-                                "Specify the 64 hexadecimal digits that were printed when the event was submitted."});
+    return fail(Reason::BAD_REQUEST, "ID", "this is not an envelope id",
+                "Specify the 64 hexadecimal digits that were printed when the event was submitted.");
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   TRY_ASSIGN(const auto response, find_envelope(config, context.timeout_ms(), *id));
   const std::map<int, std::string> words{

@@ -78,12 +78,8 @@ json::object status_to_json(const NodeStatusResponse& response) {
   object["peers"] = std::move(peers);
   object["software"] = status.software();
   object["evidence"] = status.evidence();
-  json::array offline;
-  for (const auto& participant : status.away()) offline.emplace_back(participant);
-  object["away"] = std::move(offline);
-  json::array skipped;
-  for (const auto& leader : status.skipped_leaders()) skipped.emplace_back(leader);
-  object["skipped_leaders"] = std::move(skipped);
+  object["away"] = json::array(status.away().begin(), status.away().end());
+  object["skipped_leaders"] = json::array(status.skipped_leaders().begin(), status.skipped_leaders().end());
   object["rules"] = status.rules();
   object["rules_known"] = status.rules_known();
   json::object known;
@@ -101,9 +97,7 @@ json::object status_to_json(const NodeStatusResponse& response) {
   }
   object["validators"] = std::move(validators);
   object["clock_ahead_seconds"] = status.clock_ahead_seconds();
-  json::array warnings;
-  for (const auto& warning : status.warnings()) warnings.emplace_back(warning);
-  object["warnings"] = std::move(warnings);
+  object["warnings"] = json::array(status.warnings().begin(), status.warnings().end());
   object["tables_old"] = status.tables_old();
   object["synced_writes"] = status.synced_writes();
   object["peer_bytes_sent"] = status.peer_bytes_sent();
@@ -293,8 +287,8 @@ CommandResult show_status(const Context& context) {
   } else if (responding > 0 || responses.size() > 1) {
     print_status_table(context, responses);
     if (responding == 0)
-      return context.report(Error{responses.front().status.error().reason, "node", "no node reported its status",
-                                  "The table gives the cause for each node."});
+      return fail(responses.front().status.error().reason, "node", "no node reported its status",
+                  "The table gives the cause for each node.");
   }
   if (responding == 0) return context.report(responses.front().status.error());
   if (responding < std::ssize(responses)) return ExitCode::kPartlyDone;

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <utility>
 
 #include "node/prepare/warnings/trader_directory.h"
 #include "proto/base/error.h"
@@ -22,5 +23,16 @@ Result<void> for_each_record(const ClientConfig& config, std::int64_t timeout_ms
 
 /// Returns a function that calls for_each_record() with a copy of `config`.
 prepare::RecordLister record_lister(const ClientConfig& config, std::int64_t timeout_ms);
+
+/// Like for_each_record(), but passes each record that can be parsed to `visit`.
+template <typename Record, typename Visit>
+Result<void> for_each_parsed_record(const ClientConfig& config, std::int64_t timeout_ms, const std::string& prefix,
+                                    Visit visit) {
+  return for_each_record(config, timeout_ms, prefix, [&](const std::string&, const std::string& value) {
+    Record record;
+    if (record.ParseFromString(value)) visit(std::move(record));
+    return true;
+  });
+}
 
 }  // namespace kimberlite::cli
