@@ -137,7 +137,7 @@ std::string guess_command(const CLI::App& app, const CLI::App& group, const std:
   if (std::string similar = nearest_name(word, names); !similar.empty()) return similar;
   std::vector<std::string> elsewhere;
   for (const CLI::App* top : app.get_subcommands(is_in_help)) {
-    if (top->check_name(word)) elsewhere.push_back("`" + path_of(*top) + "`");
+    if (top->check_name(word)) elsewhere.insert(elsewhere.begin(), "`" + path_of(*top) + "`");
     for (const CLI::App* each : top->get_subcommands(is_in_help)) {
       if (!each->check_name(word)) continue;
       elsewhere.push_back("`" + path_of(*each) + "`");
