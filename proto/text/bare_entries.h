@@ -9,11 +9,14 @@
 
 namespace kimberlite {
 
-/// Returns true for a typed list whose only entry has one part.
+/// Returns true for typed goods whose only line states no dollars. Completion cannot tell 0 or null from none.
 inline bool is_bare_entry(const boost::json::value& list) {
   const boost::json::array* entries = list.if_array();
-  return entries != nullptr && entries->size() == 1 && entries->front().is_object() &&
-         entries->front().get_object().size() == 1;
+  if (entries == nullptr || entries->size() != 1 || !entries->front().is_object()) return false;
+  const boost::json::object& entry = entries->front().get_object();
+  const boost::json::value* usd = entry.if_contains("usd");
+  return entry.contains("hs") &&
+         (usd == nullptr || boost::json::serialize(*usd).find_first_of("123456789") == std::string::npos);
 }
 
 /// Returns true if the event has the list of messages `name` with one entry, in which only one field is set.

@@ -182,6 +182,9 @@ TEST_F(CorrectedValues, AFalseNodeCannotFillInThePriceOfAnotherShipment) {
   EXPECT_FALSE(passes(2'000, {}));
   EXPECT_TRUE(passes(2'000, {{"usd", "20"}}));
   EXPECT_FALSE(passes(2'000, {{"usd", nullptr}}));
+  EXPECT_TRUE(passes(2'000, {{"hs", boost::json::parse(R"([{"hs":"710231","usd":"20"}])")}}));
+  for (const char* lines : {R"([{"hs":"710231"}])", R"([{"hs":"710231","carats":"0","usd":"0.00"}])"})
+    EXPECT_FALSE(passes(2'000, {{"hs", boost::json::parse(lines)}})) << lines;
 }
 
 TEST_F(CorrectedValues, AFalseNodeCannotPutAnotherPriceIntoAReceipt) {

@@ -344,6 +344,17 @@ TEST_F(ConfidentialImports, EncryptsNoAmendmentForAnImporterThatOnlyTheNodeNames
   EXPECT_EQ(ledger_.received.size(), 1U);
 }
 
+TEST_F(ConfidentialImports, FillsNoOutdatedPriceIntoAGoodsLineWithoutDollars) {
+  ASSERT_EQ(run_import(issue(amounts("5.00"))), "1 accepted, 0 known");
+  const std::string outdated = ledger_.state.at("certificate/BW-0000001");
+  const auto correction = [](const std::string& fields) {
+    return step("BW", "correct.certificate", R"(,"cause":"mistyped",)" + fields);
+  };
+  ASSERT_EQ(run_import(correction(R"("usd":"6.00")")), "1 accepted, 0 known");
+  ledger_.lies["certificate/BW-0000001"] = outdated;
+  EXPECT_EQ(run_import(correction(R"("hs":[{"hs":"710221","carats":"0","usd":"0"}])")), "UNAVAILABLE");
+}
+
 TEST_F(ConfidentialImports, AssignsIdsThatDoNotDependOnThePrice) {
   const auto id_for = [](const std::string& usd, bool hides_prices) {
     const std::string text = step("IN", "receipt.supplement", R"(,"carats":"1.00","parcels":1,"usd":")" + usd + "\"");
