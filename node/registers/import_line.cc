@@ -55,14 +55,14 @@ void FilledFieldSets::record_names(ImportLine& line) {
   const boost::json::object fields = std::exchange(line.fields, {});
   std::string names;
   for (const auto& [name, value] : fields)
-    if (!value.is_null()) names.append(name).append(is_bare_entry(value) ? " bare\n" : "\n");
+    if (!value.is_null()) names.append(name).append(is_unpriced_line(value) ? " bare\n" : "\n");
   std::shared_ptr<const boost::json::object>& shared = by_names_[names];
   if (!shared) {
     boost::json::object typed;
     for (const auto& [name, value] : fields)
       if (!value.is_null())
         typed[name] =
-            is_bare_entry(value) ? boost::json::array{boost::json::object{{name, true}}} : boost::json::value(true);
+            is_unpriced_line(value) ? boost::json::array{boost::json::object{{name, true}}} : boost::json::value(true);
     shared = std::make_shared<const boost::json::object>(std::move(typed));
   }
   line.filled_fields = shared;

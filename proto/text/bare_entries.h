@@ -9,14 +9,20 @@
 
 namespace kimberlite {
 
-/// Returns true for typed goods whose only line states no dollars. Completion cannot tell 0 or null from none.
+/// Returns true for a typed list whose only entry has one part.
 inline bool is_bare_entry(const boost::json::value& list) {
   const boost::json::array* entries = list.if_array();
-  if (entries == nullptr || entries->size() != 1 || !entries->front().is_object()) return false;
-  const boost::json::object& entry = entries->front().get_object();
-  const boost::json::value* usd = entry.if_contains("usd");
-  return entry.contains("hs") &&
-         (usd == nullptr || boost::json::serialize(*usd).find_first_of("123456789") == std::string::npos);
+  return entries != nullptr && entries->size() == 1 && entries->front().is_object() &&
+         entries->front().get_object().size() == 1;
+}
+
+/// Returns true for typed goods whose only line states no dollars. Completion cannot tell 0 or null from none.
+inline bool is_unpriced_line(const boost::json::value& list) {
+  if (!list.is_array() || list.get_array().size() != 1) return false;
+  const boost::json::object* line = list.get_array().front().if_object();
+  if (line == nullptr || !line->contains("hs")) return false;
+  return !line->contains("usd") ||
+         boost::json::serialize(line->at("usd")).find_first_of("123456789") == std::string::npos;
 }
 
 /// Returns true if the event has the list of messages `name` with one entry, in which only one field is set.

@@ -20,7 +20,7 @@ namespace {
 std::int64_t filled_cents(const v1::Event& completed, const boost::json::object& typed) {
   const auto content = open_event(completed);
   const auto is_typed = [&](const char* name) {
-    return typed.contains(name) && !typed.at(name).is_null() && !is_bare_entry(typed.at(name));
+    return typed.contains(name) && !typed.at(name).is_null() && !is_unpriced_line(typed.at(name));
   };
   // The total and the goods lines must agree, so typing either one fixes the price.
   if (!content || content->kind->encrypted_value_field == nullptr || is_typed("usd") || is_typed("hs")) return 0;
