@@ -99,13 +99,13 @@ proxies = {address: recording_proxy(address) for node in nodes.values() for addr
 with contextlib.ExitStack() as consoles:
     botswana = make_home("BW")
     appoint_administrator(botswana, "BW-ADMIN")
-    officer = Console(consoles, botswana, "BW-OFFICE")
-    with_keys = Console(consoles, botswana, "BW-OFFICE", "--viewing-keys", folder / "net/viewing-keys")
-    administrator = Console(consoles, botswana, "BW-ADMIN", "--viewing-keys", folder / "net/viewing-keys")
+    officer = Console(consoles, kimberlite, botswana, "BW-OFFICE")
+    with_keys = Console(consoles, kimberlite, botswana, "BW-OFFICE", "--viewing-keys", folder / "net/viewing-keys")
+    administrator = Console(consoles, kimberlite, botswana, "BW-ADMIN", "--viewing-keys", folder / "net/viewing-keys")
     expect(administrator.call("/v1/office/activity")[0], 200)
     assert "values" not in administrator.call("/v1/opening/BW-0000002")[1]
     expect(administrator.complete({"action": "key.revoke", "public_key": officer.key})[0].get("refusal"), None)
-    trader = Console(consoles, make_home("IN"), "IN-TRADER-01")
+    trader = Console(consoles, kimberlite, make_home("IN"), "IN-TRADER-01")
     assert 'name="kimberlite-local-completion"' in request(officer.url + "/today")[1]
     expect(officer.call("/v1/opening/BW-0000002")[1]["values"][0]["usd"], "777.31")
     expect(officer.call("/v1/certificates?value_cents=77731")[1]["rows"][0]["number"], "BW-0000002")
