@@ -121,7 +121,12 @@ class OfferFinder {
   }
 
   [[nodiscard]] Result<v1::CorrectionRecord> attempt(const std::string& event, const json::object& fields,
-                                                     const StateChanges& assumed = {}) const {
+                                                     StateChanges assumed = {}) const {
+    // Write-offs hide no offer, because its review either moves them or names them.
+    if (auto import = load_if_kind<v1::CertificateRecord>(rules_, record_); import && is_ours(import->importer())) {
+      import->clear_written_off_centicarats();
+      assumed.emplace(record_, import->SerializeAsString());
+    }
     const Proposer proposer = proposer_of(rules_, event, record_).value();
     const auto office = std::ranges::find_if(offices_, [&](const auto& key) { return proposer.has_role(key); });
     return try_correction(facts::state_with(reader_.state, assumed), block_,

@@ -145,7 +145,7 @@ class LotChoice {
       return fits(lot) && (search_.owner.empty() || lot.owner == search_.owner);
     });
     later_entry_ = draws.example();
-    for (const auto& [day, weight] : taken_later_) draws.take(day, weight);
+    for (const auto& [day, weight] : taken_later_) draws.take(std::max(day, demand_.day), weight);
     // Lots that the later entries could have taken come first, which also keeps the balances by origin.
     for (const bool is_by_origin : {true, false}) {
       std::size_t considered = 0;
@@ -327,8 +327,8 @@ class LotChoice {
   Allocation result_;
   std::multiset<std::int64_t> taken_weights_;  ///< One entry for each source.
   std::int64_t kept_ = 0;                      ///< The carats that a corrected certificate already holds, and that fit.
-  std::map<std::string, std::int64_t> reserved_ = demand_.reserved;  ///< Includes what it took from later lots.
-  std::map<std::int32_t, std::int64_t> taken_later_;                 ///< by date of receipt
+  std::map<std::string, std::int64_t> reserved_ = demand_.reserved;         ///< Includes what it took from later lots.
+  std::map<std::int32_t, std::int64_t> taken_later_ = demand_.taken_later;  ///< by date of receipt
   std::string later_entry_;
   std::set<std::string> seen_;
   std::map<std::string, bool> acts_for_;  ///< by participant

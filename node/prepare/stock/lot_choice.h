@@ -30,7 +30,9 @@ struct StockDemand {
   std::optional<v1::CertificateRecord> corrected = {};  ///< The re-export before its correction.
   std::map<std::string, std::int64_t> fixed = {};       ///< The weights that the user chose for some lots, by id.
   std::map<std::string, std::int64_t> reserved = {};    ///< The weights that must stay in some lots, by id.
-  std::size_t further_lots = 0;                         ///< As in Allocator::allocate().
+  /// The part of `reserved` that other late entries take from later lots, by date of receipt.
+  std::map<std::int32_t, std::int64_t> taken_later = {};
+  std::size_t further_lots = 0;  ///< As in Allocator::allocate().
 };
 
 /// REQUIRES: the weight, the trader and the origins are well-formed.

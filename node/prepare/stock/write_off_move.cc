@@ -68,14 +68,14 @@ class MovePlanner {
                               : free_receipt(event_certificate_number(refused_.event));
     std::vector<std::string> names;
     for (const auto& [id, one] : blockers_)
-      if (is_freed ? one.is_moved : one.is_named)
+      if (is_freed ? one.moved > 0 : one.is_named)
         names.push_back(
             absl::StrCat(id, " (", format_hundredths(one.record.weight_centicarats()), " ct", one.obstacle, ")"));
     if (names.empty()) return std::nullopt;
     name_entries("write-offs that took these carats", std::move(names), refusal_.message);
     auto move = is_freed ? make_move() : std::nullopt;
     refusal_.message.add_remedy(
-        move ? "They can be moved to other lots."
+        move ? Remedy("They can be moved to other lots.", {"correct.write_off"}, "")
              : "If one took the wrong lot, undo it" + by_correction("correct.write_off") +
                    ". Once that has taken effect, repeat this entry, and then enter the write-off again.");
     return move;
@@ -89,7 +89,9 @@ class MovePlanner {
     v1::StockWriteOff entry;
     const char* obstacle = "";
     bool is_named = false;
-    bool is_moved = false;
+    std::int64_t moved = 0;
+    std::set<std::string> from;
+    std::set<std::string> to;
   };
 
   // Each of these three returns true if the planned move lets the event pass.
@@ -129,7 +131,7 @@ class MovePlanner {
 
   bool free_matching_lots(const StockDemand& demand) {
     const Allocation allocation = choose_lots(ledger_.visible, signer_, demand, candidates_);
-    for (const AllocatedLot& one : allocation.lots) reserved_[one.lot.id] = one.taken;
+    reserve(allocation, demand.day);
     const std::string query = "written_off?allocated=1&cancelled=0&order=-write_off_date&participant=" + signer_.party;
     std::int64_t missing = allocation.shortfall;
     // The trader's own write-offs come first, because they took its own lots.
@@ -169,9 +171,10 @@ class MovePlanner {
     StockDemand demand = demand_of(ledger_.visible, make_event(one.entry));
     demand.weight = wanted;
     demand.reserved = reserved_;
+    demand.taken_later = taken_later_;
     const Allocation others = choose_lots(ledger_.visible, signer_, demand, candidates_);
     if (others.taken == 0) {
-      if (!one.is_moved && others.shortfall > 0) one.obstacle = ", no other lot fits";
+      if (one.moved == 0 && others.shortfall > 0) one.obstacle = ", no other lot fits";
       return 0;
     }
     one.is_named = true;
@@ -184,13 +187,22 @@ class MovePlanner {
       one.obstacle = ", undoing it needs a second key";
       return 0;
     }
-    one.is_moved = true;
+    one.moved += others.taken;
+    one.from.insert(lot);
     one.sources[lot] -= others.taken;
     for (const AllocatedLot& other : others.lots) {
       one.sources[other.lot.id] += other.taken;
-      reserved_[other.lot.id] += other.taken;
+      if (other.taken > 0) one.to.insert(other.lot.id);
     }
+    reserve(others, demand.day);
     return others.taken;
+  }
+
+  void reserve(const Allocation& allocation, std::int32_t day) {
+    for (const AllocatedLot& one : allocation.lots) {
+      reserved_[one.lot.id] += one.taken;
+      if (const std::int32_t received = one.lot.day.value_or(0); received > day) taken_later_[received] += one.taken;
+    }
   }
 
   /// The view `moved_write_offs` recognizes a move by each undoing being followed by its new entry.
@@ -203,7 +215,7 @@ class MovePlanner {
       return changes.has_value();
     };
     for (auto& [id, one] : blockers_) {
-      if (!one.is_moved) continue;
+      if (one.moved == 0) continue;
       if (!add(undoing_of(one.record))) return std::nullopt;
       v1::StockWriteOff& entry = one.entry;
       // The ledger then still refuses the original command as a repeat.
@@ -217,14 +229,14 @@ class MovePlanner {
         source.set_weight_centicarats(weight);
       }
       if (!add(make_event(entry))) return std::nullopt;
-      const std::string carats = format_hundredths(entry.weight_centicarats());
+      const std::string carats = format_hundredths(one.moved);
       const std::string date = format_date(entry.write_off_day());
-      const std::string from = sorted_sources(one.record.sources());
-      const std::string to = sorted_sources(entry.sources());
+      const std::string from = absl::StrJoin(one.from, ", ");
+      const std::string to = absl::StrJoin(one.to, ", ");
       move.warnings.push_back(
           {"write_off_moved",
            {{"id", id}, {"carats", carats}, {"date", date}, {"from", from}, {"to", to}},
-           absl::StrCat("Signing also moves the write-off ", id, " (", carats, " ct on ", date, ") from ", from, " to ",
+           absl::StrCat("Signing also moves ", carats, " ct of the write-off ", id, " (", date, ") from ", from, " to ",
                         to, ". Its weight, date and trader stay the same.")});
       warn_of_other_owners(ledger_.visible, entry.trader(), entry.sources(), move.warnings);
     }
@@ -315,8 +327,9 @@ class MovePlanner {
   const RefusedEvent& refused_;
   Error& refusal_;
   const SigningParty signer_{refused_.party, ledger_.now};
-  Weights reserved_;                         ///< What the event and the moved write-offs will take of today's stock.
-  std::map<std::string, Blocker> blockers_;  ///< by id
+  Weights reserved_;  ///< What the event and the moved write-offs will take of today's stock.
+  std::map<std::int32_t, std::int64_t> taken_later_;  ///< As in StockDemand.
+  std::map<std::string, Blocker> blockers_;           ///< by id
 };
 
 }  // namespace

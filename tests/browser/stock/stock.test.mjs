@@ -298,18 +298,31 @@ test('a re-export moves the allocated write-off that took its lot, with one sign
   await browser.click('[data-source="ADDED-AE"]');
   await officer.fill({'sources[0].weight_centicarats': '10'});
   await browser.press('Continue');
-  await browser.see('Signing also moves the write-off AE-APRIL');
+  await browser.see('Signing also moves 6.00 ct of the write-off AE-APRIL');
   await officer.assertAccessible('the review of a move');
   await sign('Certificate details');
   assert.deepEqual(await sourcesNow(), [`ADDED-AE:9.00; ${oldest}:6.00`]);
 
   await startReexport('9');
   await allocate('Angola');
-  await browser.see('Signing also moves the write-off');
+  await browser.see('Signing also moves 9.00 ct of the write-off');
   await browser.press('Continue');
   await browser.find('.review .allocation');
   await sign('Certificate details');
   assert.deepEqual(await sourcesNow(), [`${oldest}:15.00`]);
+});
+
+test('undoing a receipt moves its allocated write-off', async () => {
+  const [number, carats] = ['BW-0000004', '7.00'];
+  issue(number, 'AE', {...goods(carats), importer_trader: trader});
+  send('BW', {action: 'cert.ship', number, seals: [`S-${number}`]});
+  send('AE', {action: 'receipt.confirm', number, carats, body: 'AE-AUTHORITY'});
+  send(
+      'AE',
+      {action: 'stock.write_off', kind: 'polished', trader, carats, allocated: true, sources: [{number, carats}]});
+  await officer.openForm(number, 'undo');
+  assert.match(await officer.review(), /moves 7\.00 ct of the write-off .* from BW-0000004 to BW-0000001/);
+  await officer.sign();
 });
 
 test('a phone in Arabic breaks neither a total nor a lot’s number', async () => {

@@ -379,7 +379,7 @@ TEST_F(Allocating, ALateReturnTakesNoMoreThanWasInStockOnItsDate) {
 
 TEST_F(Allocating, ALateReexportKeepsItsLotsInACorrection) {
   receive("BW-0000001", 10);
-  const json::object late = issue(10);
+  const json::object late = issue(10, {{"origin", "BW"}, {"late_cause", "entered late"}});
   receive("BW-0000002", 10);
   enter(write_off(10));
   enter(late);
@@ -473,6 +473,16 @@ TEST_F(Allocating, AMoveLetsAnImportBeLoweredOrUndoneAndItsRowIsStillKnown) {
   EXPECT_EQ(again[1].at("doubts"), json::array());
 }
 
+TEST_F(Allocating, AMoveIsWholeWhileItsCorrectionWaitsForASecondKey) {
+  receive("BW-0000001", 100);
+  receive("BW-0000002", 100);
+  ledger_.advance_days(40);
+  enter(write_off(90));
+  EXPECT_THAT(move_for(correction({{"action", "correct.receipt"}, {"number", "BW-0000001"}, {"carats", "70"}})),
+              ElementsAre("BW-0000001:70.00; BW-0000002:20.00"));
+  EXPECT_THAT(ledger_.rows("SELECT key FROM corrections WHERE state = 'pending'"), ElementsAre("BW-0000001-C1"));
+}
+
 TEST_F(Allocating, ARefusalSaysWhyAWriteOffCannotBeMoved) {
   receive("BW-0000001", 60);
   receive("ZA-0000001", 100);
@@ -482,7 +492,7 @@ TEST_F(Allocating, ARefusalSaysWhyAWriteOffCannotBeMoved) {
   EXPECT_THAT(refusal_without_move(issue(60, from("BW-0000001", 60))),
               testing::AllOf(HasSubstr("10.00 ct, tied to its lots"), HasSubstr("20.00 ct, no other lot fits")));
   ledger_.advance_days(29);
-  const std::vector<v1::Event> outdated = with_move(issue(30));
+  const std::vector<v1::Event> outdated = with_move(issue(30, {{"origin", "BW"}, {"late_cause", "entered late"}}));
   ledger_.advance_days(2);
   EXPECT_THAT(world_.submit(office_key("IN"), outdated).verdict(), HasSubstr("SOURCE_OVERDRAWN"));
   EXPECT_THAT(refusal_without_move(issue(30)), HasSubstr("30.00 ct, undoing it needs a second key"));

@@ -83,7 +83,7 @@ export const stockTexts = {
       'Your country’s own production is not in the ledger’s stock, which has only imports and declared lots. Enter ' +
       'only the share of the goods that came from those.',
   doubt_write_off_moved:
-      'Signing also moves the write-off {id} ({carats} ct on {date}) from {from} to {to}. Its weight, date and ' +
+      'Signing also moves {carats} ct of the write-off {id} ({date}) from {from} to {to}. Its weight, date and ' +
       'trader stay the same.',
   write_off_move_fields: 'Show the entries that move the write-offs',
   doubt_small_lots_skipped: 'A certificate can list at most {limit} lots, so the smallest lots were skipped.',
