@@ -24,6 +24,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/reports.pb.h"
+#include "proto/base/json_object.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_json.h"
 
@@ -36,33 +37,36 @@ using google::protobuf::FieldDescriptor;
 constexpr std::string_view kCommentEvent = "review.comment";
 constexpr std::string_view kConfidentialOnly = "; only on a network with confidential values";
 
-using Submit = std::function<Result<Verdict>(EventSubmission& submission, const EventArguments& arguments)>;
+using Submit = std::function<Result<SubmittedEvent>(EventSession& session)>;
 
 ExitCode submit_one(const Context& context, const Submit& submit, const EventArguments& arguments) {
   auto config = load_client_config(context.options);
   if (!config) return context.report(config.error());
   auto genesis = load_home_genesis(context.options);
   if (!genesis) return context.report(genesis.error(), ExitCode::kUsage);
-  EventSubmission submission(context, std::move(*config), std::move(*genesis));
-  const auto verdict = submit(submission, arguments);
-  if (submission.saved()) {
-    context.err << "Saved the signed event to " << arguments.save
-                << " without submitting it. The file is valid for one day. Submit it with `kimberlite send`.\n";
-    submission.attachments().print_upload_instructions(context.err);
-    return ExitCode::kOk;
-  }
-  if (submission.declined()) {
-    context.err << "Nothing was sent.\n";
-    return ExitCode::kUsage;
-  }
-  if (!verdict) {
-    const ExitCode code = exit_code_of(verdict.error().reason);
-    // These errors come from local checks, before anything was sent. Report them as usage errors, not as refusals by
-    // the ledger.
-    const bool own = code == ExitCode::kRefused && verdict.error().reason != Reason::UNKNOWN_CERTIFICATE;
-    return context.report(verdict.error(), own ? ExitCode::kUsage : code);
-  }
-  return report_submission(context, submission, *verdict, arguments);
+  EventSession session(context, std::move(*config), std::move(*genesis), arguments);
+  const auto submission = submit(session);
+  if (submission) return report_submission(session, *submission);
+  const ExitCode code = exit_code_of(submission.error().reason);
+  // These errors come from local checks, before anything was sent. Report them as usage errors, not as refusals by
+  // the ledger.
+  const bool own = code == ExitCode::kRefused && submission.error().reason != Reason::UNKNOWN_CERTIFICATE;
+  return context.report(submission.error(), own ? ExitCode::kUsage : code);
+}
+
+Result<SubmittedEvent> send_json_or_file(EventSession& session) {
+  const std::string& given = session.arguments.raw;
+  if (given.find('{') == std::string::npos) return submit_signed_file(session, given);
+  TRY_ASSIGN(const auto typed, parse_object(given, "EVENT"));
+  TRY_ASSIGN(auto draft, draft_of_json(session, typed));
+  return submit_draft(session, std::move(draft));
+}
+
+Result<SubmittedEvent> carry_out_motion(EventSession& session) {
+  TRY_ASSIGN(const auto decided, event_of_motion(session.arguments.first, session.context, session.config));
+  TRY_ASSIGN(auto draft, draft_of_json(session, decided));
+  draft.is_borrowed = true;
+  return submit_draft(session, std::move(draft));
 }
 
 /// Returns the placeholder for a value of the given form, or "" if the form has none.
@@ -219,8 +223,9 @@ ExitCode submit_all(const Context& context, const EventVerb& verb, EventArgument
       return context.report(valid.error());
     if (const auto resumed = resume_key_replacement(context, arguments)) return *resumed;
   }
-  const Submit submit = [&verb](EventSubmission& submission, const EventArguments& typed) {
-    return submission.submit(verb, typed);
+  const Submit submit = [&verb](EventSession& session) -> Result<SubmittedEvent> {
+    TRY_ASSIGN(auto draft, draft_of_verb(session, verb));
+    return submit_draft(session, std::move(draft));
   };
   ExitCode code = submit_one(context, submit, arguments);
   for (const std::string& number : others) {
@@ -288,6 +293,11 @@ void add_send_options(CLI::App& command, EventArguments& arguments, bool depends
       ->type_name("N")
       ->check(CLI::Range(kFirstRulesVersion, kNewestRulesVersion).description(""))
       ->needs(save);
+}
+
+void add_move_option(CLI::App& command, EventArguments& arguments) {
+  command.add_flag("--move-write-offs", arguments.moves_write_offs,
+                   "If allocated write-offs took the carats that this event needs, move them to other lots");
 }
 
 /// Adds --office or --trader to the command of an event that one of them can sign.
@@ -483,6 +493,7 @@ void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
         ->excludes("--seals-unreported");
   if (verb.first->is_repeated()) add_listing_arguments(*command, *arguments);
   if (!event.decides().empty()) add_proposal(*command, arguments->proposal);
+  if (can_move_write_offs(verb.event->name)) add_move_option(*command, *arguments);
   add_send_options(*command, *arguments, built_for_rules_version(*verb.event));
   add_confidential_options(*command, *verb.event, *arguments);
   if (verb.event->name == kReplaceEvent)
@@ -527,7 +538,7 @@ void add_carry_out(CLI::App& app, Context& context) {
       ->required();
   add_send_options(*command, *arguments);
   command->callback([&context, arguments] {
-    context.action = [&context, arguments] { return submit_one(context, &EventSubmission::carry_out, *arguments); };
+    context.action = [&context, arguments] { return submit_one(context, carry_out_motion, *arguments); };
   });
 }
 
@@ -551,9 +562,10 @@ void add_event_commands(CLI::App& app, Context& context, const std::function<boo
   send->add_option("--as", arguments->party, "Code of the party that signs (default: the event's \"actor\" field)")
       ->type_name("CODE");
   send->add_option("--office,--body", arguments->holder, "Office or trader that signs")->type_name("NAME");
+  add_move_option(*send, *arguments);
   add_send_options(*send, *arguments);
   send->callback([&context, arguments] {
-    context.action = [&context, arguments] { return submit_one(context, &EventSubmission::submit_raw, *arguments); };
+    context.action = [&context, arguments] { return submit_one(context, send_json_or_file, *arguments); };
   });
   add_carry_out(app, context);
   add_key_review_command(app, context);

@@ -7,9 +7,10 @@
 #include <vector>
 
 #include "cli/commands/commands.h"
-#include "cli/event/acting_chair.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/record_pages.h"
+#include "cli/nodes/remote_state.h"
+#include "cli/signing/signers.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
@@ -49,7 +50,8 @@ CommandResult show_membership(const Context& context, const std::string& day) {
   TRY(for_each_parsed_record<v1::MeasureRecord>(
       config, context.timeout_ms(), "measure/",
       [&](v1::MeasureRecord measure) { measures[measure.target()].push_back(std::move(measure)); }));
-  TRY_ASSIGN(const auto chair, fetch_acting_chair(config, context.timeout_ms(), time));
+  const auto find_chair = [&](const StateReader& state) { return acting_chair_at(state, time); };
+  TRY_ASSIGN(const auto chair, state_of_any_node(config, context.timeout_ms()).read(find_chair));
 
   Table table({"code", "name", "status", "powers"});
   std::uint64_t member_count = 0;

@@ -20,7 +20,6 @@
 #include "cli/home/files.h"
 #include "cli/home/viewing_keys.h"
 #include "cli/home/wallet.h"
-#include "cli/import/validator_change.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/terminal/context.h"
@@ -28,6 +27,8 @@
 #include "node/ledger/state_key.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "node/ledger/voting_set.h"
+#include "node/prepare/warnings/quorum_warning.h"
+#include "proto/base/printable.h"
 #include "proto/messages/schema.h"
 
 namespace kimberlite::cli {
@@ -85,12 +86,12 @@ Result<void> check_is_node_key(RemoteState& state, const ledger::VotingSet& set,
 
 /// Prints a warning if the key change would halt the network until this node restarts. In that case a user at a
 /// terminal is asked to confirm, and the function fails if the user declines.
-Result<void> confirm_if_network_stops(const Context& context, const ClientConfig& config, const ValidatorChange& change,
-                                      bool yes) {
+Result<void> confirm_if_network_stops(const Context& context, const ClientConfig& config,
+                                      const prepare::ValidatorChange& change, bool yes) {
   TRY_ASSIGN(const auto status, status_of_any_node(config, context.timeout_ms()));
-  const auto warning = quorum_warning(change, status);
+  const auto warning = prepare::quorum_warning(change, {status.away().begin(), status.away().end()});
   if (!warning) return {};
-  context.err << "warning: " << *warning << '\n';
+  context.err << "warning: " << printable(warning->text) << '\n';
   if (yes || context.options.json || !can_ask(context) || confirm_sending(context)) return {};
   return fail(Reason::BAD_REQUEST, "node replace", "you did not confirm, so nothing was sent",
               "To replace the node key, run the command again when more validators are online.");
@@ -174,7 +175,7 @@ Result<std::string> replace_node_key(const Context& context, const NodeReplaceAr
                 "the command uses this file for the new key, but the file contains a key that is already in use",
                 "Move the file elsewhere, then run the command again.");
   if (!resumed) {
-    const ValidatorChange change{set.validators, prepare::with_replaced_key(set.validators, fresh)};
+    const prepare::ValidatorChange change{set.validators, prepare::with_replaced_key(set.validators, fresh)};
     TRY(confirm_if_network_stops(context, config, change, arguments.yes));
     if (!has_next) TRY(save_new_key(next, generated));
     TRY(register_new_key(context, config, next, fresh));

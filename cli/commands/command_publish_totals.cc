@@ -89,10 +89,12 @@ void print_draft(std::ostream& out, const guidance::TradeDraft& draft) {
 Result<void> send_draft_event(const Context& context, const ClientConfig& config, const GenesisDocument& genesis,
                               const std::string& party, const v1::Event& event) {
   EventArguments arguments;
-  arguments.raw = boost::json::serialize(event_to_json(event));
   arguments.party = party;
   arguments.yes = true;
-  TRY_ASSIGN(const Verdict verdict, EventSubmission(context, config, genesis).submit_raw(arguments));
+  EventSession session(context, config, genesis, arguments);
+  TRY_ASSIGN(const auto draft, draft_of_json(session, event_to_json(event)));
+  TRY_ASSIGN(const SubmittedEvent submission, submit_draft(session, draft));
+  const Verdict& verdict = submission.verdict;
   if (verdict.refusal)
     return fail(reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST), verdict.refusal->field,
                 verdict.refusal->message);

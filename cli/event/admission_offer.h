@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "cli/event/event_submission.h"
+#include "cli/event/event_arguments.h"
 #include "cli/network/founding.h"
 #include "proto/base/error.h"
 

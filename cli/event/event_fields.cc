@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "cli/event/event_submission.h"
+#include "cli/event/event_arguments.h"
 #include "cli/home/file_values.h"
 #include "kimberlite/v1/options.pb.h"
 #include "proto/base/formats.h"

@@ -78,8 +78,8 @@ Result<void> check_no_other_code(const std::string& code, const std::set<std::st
 
 /// Calls `visit` with the id and the parsed value of each record under `prefix`.
 template <typename Record, typename Visit>
-Result<void> visit_ledger_records(const LedgerConnection& ledger, const std::string& prefix, const Visit& visit) {
-  return for_each_record(ledger.config, ledger.context.timeout_ms(), prefix,
+Result<void> visit_ledger_records(const EventSession& session, const std::string& prefix, const Visit& visit) {
+  return for_each_record(session.config, session.context.timeout_ms(), prefix,
                          [&](const std::string& key, const std::string& value) {
                            if (Record record; record.ParseFromString(value)) visit(key.substr(prefix.size()), record);
                            return true;
@@ -96,29 +96,29 @@ std::string holder_at_time(const v1::DatedRegister& dated, TimeMs time) {
 
 /// Returns the codes that --all must not list. They include former participants and the targets of removals, because
 /// listing one would make it a member again.
-Result<std::set<std::string>> codes_on_ledger(const LedgerConnection& ledger) {
+Result<std::set<std::string>> codes_on_ledger(const EventSession& session) {
   std::set<std::string> taken;
   const auto take = [&](const std::string& code, const auto&) { taken.insert(code); };
-  TRY(visit_ledger_records<v1::ParticipantRecord>(ledger, "participant/", take));
-  TRY(visit_ledger_records<v1::ObserverRecord>(ledger, "observer/", take));
+  TRY(visit_ledger_records<v1::ParticipantRecord>(session, "participant/", take));
+  TRY(visit_ledger_records<v1::ObserverRecord>(session, "observer/", take));
   const auto take_if_held = [&](const std::string& code, const v1::DatedRegister& dated) {
-    if (!holder_at_time(dated, ledger.ledger_time).empty()) taken.insert(code);
+    if (!holder_at_time(dated, session.ledger_time).empty()) taken.insert(code);
   };
-  TRY(visit_ledger_records<v1::DatedRegister>(ledger, "territory/", take_if_held));
+  TRY(visit_ledger_records<v1::DatedRegister>(session, "territory/", take_if_held));
   const auto take_if_removed = [&](const std::string&, const v1::MeasureRecord& measure) {
     if (measure.kind() == v1::MEASURE_KIND_REMOVAL && measure.to_ms() == 0) taken.insert(measure.target());
   };
-  TRY(visit_ledger_records<v1::MeasureRecord>(ledger, "measure/", take_if_removed));
+  TRY(visit_ledger_records<v1::MeasureRecord>(session, "measure/", take_if_removed));
   return taken;
 }
 
-Result<void> complete_listing(const LedgerConnection& ledger, const EventArguments& arguments, json::object& fields) {
+Result<void> complete_listing(const EventSession& session, const EventArguments& arguments, json::object& fields) {
   ListingRequest request{.entries = arguments.lists.at(kListingArgument),
                          .all = arguments.switches.at(kListAllFlag),
                          .taken = {},
-                         .ledger_time = ledger.ledger_time};
-  if (ledger.is_online) {
-    TRY_ASSIGN(auto taken, codes_on_ledger(ledger));
+                         .ledger_time = session.ledger_time};
+  if (session.status) {
+    TRY_ASSIGN(auto taken, codes_on_ledger(session));
     request.taken = std::move(taken);
   } else if (request.all) {
     return fail(Reason::UNAVAILABLE, kListAllFlag,
@@ -128,26 +128,26 @@ Result<void> complete_listing(const LedgerConnection& ledger, const EventArgumen
   TRY(fill_listing(request, fields));
   for (const json::value& entry : fields.at("participants").get_array())
     if (const std::string caution = listing_caution(text_at(entry.get_object(), "code")); !caution.empty())
-      ledger.context.err << "warning: " << caution << '\n';
+      session.context.err << "warning: " << caution << '\n';
   return {};
 }
 
 /// If the admission connects a listed participant, keeps its prefix and tells the signer.
-Result<void> complete_connection(const LedgerConnection& ledger, json::object& fields) {
+Result<void> complete_connection(const EventSession& session, json::object& fields) {
   const std::string code = text_at(fields, "code");
-  TRY_ASSIGN(const auto value, call_any_node(ledger.config, ledger.context.timeout_ms(),
+  TRY_ASSIGN(const auto value, call_any_node(session.config, session.context.timeout_ms(),
                                              [&](NodeClient& node) { return node.value("participant/" + code); }));
   v1::ParticipantRecord listed;
   if (!value || !listed.ParseFromString(*value) || !listed.unconnected() || listed.withdrawn_ms() != 0) return {};
   std::set<std::string> prefixes;
   const auto note_own = [&](const std::string& prefix, const v1::DatedRegister& dated) {
-    if (holder_at_time(dated, ledger.ledger_time) == code) prefixes.insert(prefix);
+    if (holder_at_time(dated, session.ledger_time) == code) prefixes.insert(prefix);
   };
-  TRY(visit_ledger_records<v1::DatedRegister>(ledger, "prefix/", note_own));
+  TRY(visit_ledger_records<v1::DatedRegister>(session, "prefix/", note_own));
   if (!fields.contains("prefix") && !prefixes.empty() && !prefixes.contains(code)) fields["prefix"] = *prefixes.begin();
-  ledger.context.err << code
-                     << " is listed as not connected, so this admission connects it. It keeps its admission date, its "
-                     << "territories and its prefix " << absl::StrJoin(prefixes, ", ") << ".\n";
+  session.context.err << code
+                      << " is listed as not connected, so this admission connects it. It keeps its admission date, its "
+                      << "territories and its prefix " << absl::StrJoin(prefixes, ", ") << ".\n";
   return {};
 }
 
@@ -201,10 +201,9 @@ Result<void> fill_listing(const ListingRequest& request, json::object& fields) {
   return {};
 }
 
-Result<void> complete_membership_fields(const LedgerConnection& ledger, const EventVerb& verb,
-                                        const EventArguments& arguments, json::object& fields) {
-  if (verb.event->name == "participant.add_unconnected") return complete_listing(ledger, arguments, fields);
-  if (verb.event->name == "participant.admit" && ledger.is_online) return complete_connection(ledger, fields);
+Result<void> complete_membership_fields(const EventSession& session, const EventVerb& verb, json::object& fields) {
+  if (verb.event->name == "participant.add_unconnected") return complete_listing(session, session.arguments, fields);
+  if (verb.event->name == "participant.admit" && session.status) return complete_connection(session, fields);
   return {};
 }
 

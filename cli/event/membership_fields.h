@@ -7,7 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/event/event_submission.h"
+#include "cli/event/event_session.h"
+#include "cli/event/event_verbs.h"
 #include "proto/base/error.h"
 
 namespace CLI {
@@ -33,17 +34,9 @@ struct ListingRequest {
 /// to list.
 Result<void> fill_listing(const ListingRequest& request, boost::json::object& fields);
 
-/// How a command reaches the ledger.
-struct LedgerConnection {
-  const Context& context;
-  const ClientConfig& config;
-  TimeMs ledger_time;
-  bool is_online = false;  ///< false if the event is signed offline
-};
-
 /// Completes `fields`, the JSON form of the verb's event, and prints what the signer should know about it. Does nothing
 /// for other events than these two. Fails as fill_listing() does, or with the errors of the nodes.
-Result<void> complete_membership_fields(const LedgerConnection& ledger, const EventVerb& verb,
-                                        const EventArguments& arguments, boost::json::object& fields);
+Result<void> complete_membership_fields(const EventSession& session, const EventVerb& verb,
+                                        boost::json::object& fields);
 
 }  // namespace kimberlite::cli

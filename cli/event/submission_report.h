@@ -13,8 +13,7 @@ namespace kimberlite::cli {
 inline constexpr std::string_view kReplaceEvent = "key.replace";
 
 /// Prints the verdict and the next steps, and returns the exit code.
-ExitCode report_submission(const Context& context, EventSubmission& submission, const Verdict& verdict,
-                           const EventArguments& arguments);
+ExitCode report_submission(EventSession& session, const SubmittedEvent& submission);
 
 /// If an earlier run of this `key replace` has replaced the key, runs the review and returns the exit code.
 std::optional<ExitCode> resume_key_replacement(const Context& context, const EventArguments& arguments);

@@ -1,10 +1,12 @@
 #include "cli/home/pending_envelopes.h"
 
+#include <memory>
 #include <system_error>
 
 #include "cli/home/files.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::cli {
 
@@ -16,6 +18,14 @@ std::filesystem::path PendingEnvelopes::file_of(const SignedBytes& envelope) con
   if (signed_envelope.ParseFromString(envelope.bytes) && content.ParseFromString(signed_envelope.payload())) {
     content.clear_nonce();
     content.clear_not_after_ms();
+  }
+  for (v1::Event& event : *content.mutable_events()) {
+    const auto opened = open_event(event);
+    if (ignored_ == nullptr || !opened || opened->kind->type != ignored_->containing_type()) continue;
+    const std::unique_ptr<google::protobuf::Message> message(opened->message->New());
+    message->CopyFrom(*opened->message);
+    message->GetReflection()->ClearField(message.get(), ignored_);
+    event = make_event(*message);
   }
   return folder_ / (sha256(content.SerializeAsString() + signed_envelope.public_key()).hex() + ".envelope");
 }

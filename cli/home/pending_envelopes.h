@@ -2,6 +2,8 @@
 // repeats the command, the stored envelope is sent again, so that the event takes effect only once. Not thread-safe.
 #pragma once
 
+#include <google/protobuf/descriptor.h>
+
 #include <filesystem>
 #include <optional>
 
@@ -12,7 +14,9 @@ namespace kimberlite::cli {
 
 class PendingEnvelopes {
  public:
-  explicit PendingEnvelopes(std::filesystem::path folder) : folder_(std::move(folder)) {}
+  /// Events are the same if they differ only in `ignored`, which is a date that a retry may fill in differently.
+  explicit PendingEnvelopes(std::filesystem::path folder, const google::protobuf::FieldDescriptor* ignored = nullptr)
+      : folder_(std::move(folder)), ignored_(ignored) {}
 
   /// Returns the stored envelope with the same events, party and signing key as `envelope`, if there is one.
   [[nodiscard]] std::optional<SignedBytes> find_equivalent(const SignedBytes& envelope) const;
@@ -25,6 +29,7 @@ class PendingEnvelopes {
   [[nodiscard]] std::filesystem::path file_of(const SignedBytes& envelope) const;
 
   std::filesystem::path folder_;
+  const google::protobuf::FieldDescriptor* ignored_;
 };
 
 }  // namespace kimberlite::cli

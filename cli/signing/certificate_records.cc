@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "cli/home/home.h"
 #include "cli/nodes/any_node.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/genesis_state.h"
@@ -77,15 +78,6 @@ std::string resolve_typed_number(const Context& context, const std::string& type
   if (!number || number->empty()) return typed;
   if (*number != parse_typed_id(typed).number) context.err << facts::respelling_notice(typed, *number) << '\n';
   return *number;
-}
-
-std::string padded_if_recorded(const ClientConfig& config, std::int64_t timeout_ms, const std::string& typed) {
-  const TypedNumber parsed = parse_typed_id(typed);
-  if (!parsed.number.empty() || parsed.suggestion.empty()) return typed;
-  const auto records = state_of_any_node(config, timeout_ms).read([&](const StateReader& state) {
-    return certificates_named(state, parsed.suggestion);
-  });
-  return records && !records->empty() && is_recorded_id(records->front().number()) ? parsed.suggestion : typed;
 }
 
 RemoteState genesis_records(const GenesisDocument& genesis) {

@@ -1,12 +1,10 @@
 // Finds the certificate records that a printed number or an id names. Thread-safe if the state reader is.
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "cli/home/home.h"
 #include "cli/nodes/client.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/terminal/context.h"
@@ -24,10 +22,6 @@ std::vector<v1::CertificateRecord> certificates_named(const StateReader& state, 
 /// Returns facts::whole_number(), and tells the user if the digits changed. It reads the genesis document if no node
 /// responds. Returns any other text unchanged.
 std::string resolve_typed_number(const Context& context, const std::string& typed, std::string_view event = {});
-
-/// Adds the missing leading zeros to the number of a recorded certificate, whose paper can have fewer digits. Returns
-/// any other text unchanged, and also if no node responds.
-std::string padded_if_recorded(const ClientConfig& config, std::int64_t timeout_ms, const std::string& typed);
 
 /// Returns a reader of the records that the genesis document defines.
 RemoteState genesis_records(const GenesisDocument& genesis);

@@ -119,8 +119,4 @@ Result<v1::KeyRecord> CorrectionKeys::choose(const v1::Event& event) const {
   return fitting == keys.end() ? keys.front() : *fitting;
 }
 
-Result<Signer> load_chosen_key(Wallet& wallet, const v1::KeyRecord& key) {
-  return key.holder().empty() ? wallet.top_level_key(key.party()) : wallet.office(key.party(), key.holder());
-}
-
 }  // namespace kimberlite::cli

@@ -32,7 +32,4 @@ struct CorrectionKeys {
   [[nodiscard]] Result<v1::KeyRecord> choose(const v1::Event& event) const;
 };
 
-/// Loads a key that CorrectionKeys has chosen. Fails as the wallet does.
-Result<Signer> load_chosen_key(Wallet& wallet, const v1::KeyRecord& key);
-
 }  // namespace kimberlite::cli

@@ -172,7 +172,7 @@ Result<void> list_corrections(const Context& context, const std::string& typed, 
                               const std::string& office) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   const Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
-  const std::string padded = padded_if_recorded(config, context.timeout_ms(), typed);
+  const std::string padded = resolve_typed_number(context, typed);
   const auto list = [&](const prepare::CorrectionReader& reader, const v1::GetStatusResponse& status) -> Result<void> {
     if (!has_feature(status.rules(), RulesFeature::kCorrections))
       return fail(Reason::BAD_REQUEST, "arguments", remedies_without_corrections(status.rules()));

@@ -81,8 +81,10 @@ Result<std::uint64_t> submit_key_event(const Context& context, std::string_view 
   arguments.quorum_checked = true;
   // Create an empty value, as the parser does for an omitted option.
   for (const EventOption& option : verb->options) arguments.texts[option.flag];
-  EventSubmission submission(context, std::move(config), std::move(genesis));
-  TRY_ASSIGN(const auto verdict, submission.submit(*verb, arguments));
+  EventSession session(context, std::move(config), std::move(genesis), arguments);
+  TRY_ASSIGN(const auto draft, draft_of_verb(session, *verb));
+  TRY_ASSIGN(const SubmittedEvent submission, submit_draft(session, draft));
+  const Verdict& verdict = submission.verdict;
   if (!verdict.refusal) {
     (context.options.json ? context.err : context.out)
         << "accepted " << action << ": final in block " << verdict.height << '\n';

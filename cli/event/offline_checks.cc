@@ -1,21 +1,18 @@
-#include "cli/event/offline_completion.h"
+#include "cli/event/offline_checks.h"
 
 #include <absl/strings/str_join.h>
 
 #include <algorithm>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "cli/event/event_verbs.h"
-#include "cli/home/signing.h"
 #include "cli/signing/certificate_records.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/stock.pb.h"
-#include "node/prepare/completion.h"
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/empty_field.h"
-#include "node/prepare/stock/write_offs.h"
+#include "node/prepare/stock/allocator.h"
 #include "proto/base/formats.h"
 #include "proto/confidential/genesis_setting.h"
 #include "proto/messages/event.h"
@@ -50,34 +47,29 @@ std::vector<std::string> options_needing_ledger(const v1::Event& event, const bo
 
 }  // namespace
 
-Result<v1::Event> complete_offline(const GenesisDocument& genesis, const Signer& signer, TimeMs now,
-                                   const v1::Event& event, const boost::json::object& typed) {
-  if (const std::vector<std::string> flags = options_needing_ledger(event, typed, has_confidential_values(genesis));
-      !flags.empty())
-    return fail(
-        Reason::UNAVAILABLE, absl::StrJoin(flags, ", "),
-        "no node responded, so the ledger cannot supply the defaults of these options",
-        std::string("Give their values") +
-            (prepare::is_correct_event(event_name(event)) || event_name(event) == "ban.amend" ? " (--clear for none)"
-                                                                                              : "") +
-            ", or "
-            "run the command where a node can be reached.");
-  // Without a party, completion derives no ids or origins from the outdated genesis records.
-  const prepare::Office office{.holder = signer.holder, .day = local_civil_day()};
-  const auto complete = [&](const StateReader& state) -> Result<v1::Event> {
-    v1::Event filled = prepare::complete(state, now, office, event, typed).event;
-    v1::StockWriteOff write_off;
-    const bool is_write_off = filled.other().UnpackTo(&write_off);
-    for (const v1::Source& source : is_write_off ? write_off.sources() : event.certificate_issue().sources())
-      if (is_certificate_number(source.number()) &&
-          is_listed_as_unconnected(state, prefix_holder_now(state, source.number())))
-        return std::unexpected(id_needed_offline(source.number(), signer.party));
-    if (!is_write_off || !write_off.id().empty()) return filled;
-    write_off.set_id(prepare::content_id(signer.party, write_off));
-    return make_event(write_off);
-  };
-  TRY_ASSIGN(auto completed, genesis_records(genesis).read(complete));
-  return completed;
+Result<void> check_signable_offline(const GenesisDocument& genesis, const EventDraft& draft,
+                                    const v1::Event& completed) {
+  const auto flags = options_needing_ledger(draft.event, draft.typed, has_confidential_values(genesis));
+  const bool can_clear = prepare::is_correct_event(event_name(completed)) || event_name(completed) == "ban.amend";
+  if (!flags.empty())
+    return fail(Reason::UNAVAILABLE, absl::StrJoin(flags, ", "),
+                "no node responded, so the ledger cannot supply the defaults of these options",
+                std::string("Give their values") + (can_clear ? " (--clear for none)" : "") +
+                    ", or run the command where a node can be reached.");
+  RemoteState founding = genesis_records(genesis);
+  v1::StockWriteOff write_off;
+  const bool is_write_off = completed.other().UnpackTo(&write_off);
+  for (const v1::Source& source : is_write_off ? write_off.sources() : completed.certificate_issue().sources()) {
+    const auto is_paper = [&](const StateReader& state) {
+      return is_listed_as_unconnected(state, prefix_holder_now(state, source.number()));
+    };
+    if (is_certificate_number(source.number()) && founding.read(is_paper).value())
+      return std::unexpected(id_needed_offline(source.number(), draft.party));
+  }
+  if (!prepare::asks_for_allocation(completed)) return {};
+  return fail(
+      Reason::UNAVAILABLE, "--allocated", "no node responded, so no lots can be chosen",
+      "Run the command with --dry-run where a node can be reached, and add the lots that it lists with --source.");
 }
 
 }  // namespace kimberlite::cli

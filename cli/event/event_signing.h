@@ -1,0 +1,48 @@
+// Has a command's event reviewed by prepare::Preparer, and then encrypts and signs it. Not thread-safe.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cli/event/event_draft.h"
+#include "cli/event/event_session.h"
+#include "cli/home/signing.h"
+#include "kimberlite/v1/event.pb.h"
+#include "node/prepare/preparer.h"
+#include "proto/base/error.h"
+#include "proto/crypto/ed25519.h"
+
+namespace kimberlite::cli {
+
+struct SignedEvent {
+  std::string party;
+  PublicKey key;
+  prepare::Review review = {};  ///< Its event has plaintext prices, unless it came from a file.
+  v1::Event event = {};         ///< as in the envelope
+  bool is_encrypted = false;    ///< whether this command has encrypted the value of `event`
+  SignedBytes envelope = {};    ///< empty if the review has a refusal
+  /// The client's own warnings, which are already printed, such as that the event would halt the network.
+  std::vector<std::string> cautions = {};
+
+  /// Prints a warning, and adds it to the cautions.
+  void warn(const Context& context, std::string text);
+};
+
+/// Completes and signs the draft. If allocated write-offs block it, the envelope moves them first, provided that the
+/// user has allowed that or will be asked. Fails with the errors of the key, the nodes and the encryption. Offline,
+/// fails with UNAVAILABLE if a field needs the ledger.
+Result<SignedEvent> sign_draft(EventSession& session, EventDraft& draft);
+
+/// Sets the review of an event from a file. Fails with the errors of the nodes.
+Result<void> review_signed_file(EventSession& session, SignedEvent& file);
+
+/// Returns true if the event's command has the option --move-write-offs.
+bool can_move_write_offs(std::string_view event);
+
+/// Names the re-exports and write-offs that cause the refusal. Offers --move-write-offs if that would help. `is_draft`
+/// is false for a signed file.
+void name_obstacles(EventSession& session, const SignedEvent& refused, bool is_draft, RefusalText& refusal);
+
+}  // namespace kimberlite::cli
