@@ -6,8 +6,8 @@
 #include "cli/signing/certificate_records.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
+#include "node/facts/rules_view.h"
 #include "node/guidance/actions.h"
-#include "node/ledger/transaction.h"
 #include "proto/base/formats.h"
 #include "proto/rules_features.h"
 
@@ -49,10 +49,11 @@ std::unexpected<Error> number_without_record(const StateReader& state, const std
               "Check the number, or enter the printed certificate with `kimberlite record`.");
 }
 
-}  // namespace
-
+/// Returns the signer of `event` on `certificate`. `party` is the value of --as, or empty. Fails with NOT_CONNECTED,
+/// and names the command to use instead, if the event belongs to a side that is not connected and the other side cannot
+/// sign it.
 Result<CertificateSigner> signer_on(const StateReader& state, const EventKind& event,
-                                    const v1::CertificateRecord& certificate, const std::string& party) {
+                                    const v1::CertificateRecord& certificate, const std::string& party = {}) {
   const guidance::UnconnectedSides sides{.exporter = is_listed_as_unconnected(state, certificate.exporter()),
                                          .importer = is_listed_as_unconnected(state, certificate.importer())};
   CertificateSigner signer{party.empty() ? guidance::signing_party(event, certificate, sides) : party,
@@ -66,13 +67,13 @@ Result<CertificateSigner> signer_on(const StateReader& state, const EventKind& e
   const bool is_exporters = role == v1::EventOption::EXPORTING_BODY;
   if (!(is_exporters ? sides.exporter : sides.importer)) return signer;
   signer.acts_for = is_exporters ? certificate.exporter() : certificate.importer();
-  const auto network = ledger::Transaction(state).find<v1::NetworkRecord>();
-  const std::string_view advice =
-      advice_for_absent_side(event, network && has_feature(network->rules().number(), RulesFeature::kCorrections));
+  const std::string_view advice = advice_for_absent_side(event, facts::is_in_force(state, RulesFeature::kCorrections));
   if (advice.empty()) return signer;
   return fail(Reason::NOT_CONNECTED, signer.id,
               signer.acts_for + " does not use this ledger, so it cannot sign this event", advice);
 }
+
+}  // namespace
 
 Result<CertificateSigner> find_certificate_signer(const StateReader& state, const EventKind& event,
                                                   const SignerRequest& request) {
@@ -91,7 +92,13 @@ Result<CertificateSigner> find_certificate_signer(const StateReader& state, cons
   // An issued certificate has no other name than its number.
   prefer_records(records, std::not_fn(is_recorded));
   if (records.size() > 1) return std::unexpected(ambiguous_number(request.number, records));
-  return signer_on(state, event, records.front(), request.party);
+  const v1::CertificateRecord& record = records.front();
+  auto signer = signer_on(state, event, record, request.party);
+  if (signer || parties.empty() || is_recorded(record) || is_ours(record.exporter())) return signer;
+  // Only the exporter can follow the usual advice.
+  return fail(signer.error().reason, record.number(),
+              "this certificate is addressed to " + record.importer() + ", which does not use this ledger",
+              "If the goods came to you, ask " + record.exporter() + " to correct the importer.");
 }
 
 Result<CertificateSigner> find_offline_signer(const StateReader& genesis, const EventKind& event,

@@ -18,12 +18,6 @@ struct CertificateSigner {
   std::string acts_for{};  ///< the side that is not connected and whose event `party` signs; otherwise empty
 };
 
-/// Returns the signer of `event` on `certificate`. `party` is the value of --as, or empty. Fails with NOT_CONNECTED,
-/// and names the command to use instead, if the event belongs to a side that is not connected and the other side cannot
-/// sign it.
-Result<CertificateSigner> signer_on(const StateReader& state, const EventKind& event,
-                                    const v1::CertificateRecord& certificate, const std::string& party = {});
-
 /// What the user typed, and which keys are available.
 struct SignerRequest {
   std::string number;             ///< a printed number or an id
@@ -33,7 +27,7 @@ struct SignerRequest {
 
 /// Finds the record that the user means, and its signer. Among several records it prefers those that the user can sign
 /// for, then those that are not voided, and then the one that the exporter issued. Fails with BAD_REQUEST if that
-/// leaves several, with UNKNOWN_CERTIFICATE if there is none, and with the errors of signer_on().
+/// leaves several, with UNKNOWN_CERTIFICATE if there is none, and with NOT_CONNECTED if neither side can sign.
 Result<CertificateSigner> find_certificate_signer(const StateReader& state, const EventKind& event,
                                                   const SignerRequest& request);
 

@@ -101,6 +101,18 @@ TEST_F(CertificateSignerTest, ConnectedSideSignsForTheOther) {
   EXPECT_EQ(online("cert.correct", {"AO-0000001", "", {}}), "NOT_CONNECTED");
 }
 
+TEST_F(CertificateSignerTest, OnlyTheExporterIsToldToRecordTheReceipt) {
+  add("BW-0000001", "AO");
+  const auto advice_for = [&](const std::string& party) {
+    return find_certificate_signer(state_, *event_kind_named("receipt.confirm"), {"BW-0000001", "", {party}})
+        .error()
+        .message.text();
+  };
+  EXPECT_TRUE(advice_for("BW").contains("receipt record"));
+  EXPECT_FALSE(advice_for("IN").contains("receipt record"));
+  EXPECT_TRUE(advice_for("IN").contains("ask BW to correct the importer"));
+}
+
 TEST_F(CertificateSignerTest, OfflineTheIdNamesTheSigner) {
   EXPECT_EQ(offline("receipt.hold", {"AO-0000001-IN2", "", {}}), "IN AO-0000001-IN2");
   EXPECT_EQ(offline("tech.close", {"AO-0000001-IN", "", {}}), "IN AO-0000001-IN for AO");
