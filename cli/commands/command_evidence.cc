@@ -152,7 +152,7 @@ Result<void> report_proven(const Context& context, const ClientConfig& config, c
         submitter.submit(sign_event(genesis.chain_id, signer, event, not_after, random_nonce()), arguments.reporter));
     const auto& refusal = verdict.refusal;
     if (refusal && refusal->reason != reason_name(Reason::KNOWN_EVIDENCE))
-      return fail(reason_from_name(refusal->reason).value_or(Reason::BAD_REQUEST), "--report", refusal->message);
+      return fail(refusal->error().reason, "--report", refusal->message);
     evidence.ledger = refusal ? refusal->message.text() : "recorded in block " + std::to_string(verdict.height);
   }
   return {};

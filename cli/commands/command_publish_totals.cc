@@ -95,9 +95,7 @@ Result<void> send_draft_event(const Context& context, const ClientConfig& config
   TRY_ASSIGN(const auto draft, draft_of_json(session, event_to_json(event)));
   TRY_ASSIGN(const SubmittedEvent submission, submit_draft(session, draft));
   const Verdict& verdict = submission.verdict;
-  if (verdict.refusal)
-    return fail(reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST), verdict.refusal->field,
-                verdict.refusal->message);
+  if (verdict.refusal) return std::unexpected(verdict.refusal->error());
   if (!context.options.json)
     context.out << "accepted " << event_name(event) << ": final in block " << verdict.height << '\n';
   return {};

@@ -279,8 +279,7 @@ bool can_move_write_offs(std::string_view event) {
 
 void name_obstacles(EventSession& session, const SignedEvent& refused, bool is_draft, RefusalText& refusal) {
   if (!session.status) return;
-  std::optional error =
-      Error{reason_from_name(refusal.reason).value_or(Reason::BAD_REQUEST), refusal.field, refusal.message};
+  std::optional error = refusal.error();
   const bool can_move = CommandPreparer{session, refused}.find_move(error).has_value();
   refusal.message = error->message;
   if (!can_move || session.arguments.moves_write_offs) return;

@@ -395,8 +395,7 @@ class GuidedReview {
     const TimeMs not_after{found_.ledger_time.value + kNotAfterMs};
     TRY_ASSIGN(const auto verdict,
                submitter.submit(sign_events(genesis_.chain_id, root, events, not_after, random_nonce()), party()));
-    if (const auto& refusal = verdict.refusal)
-      return fail(reason_from_name(refusal->reason).value_or(Reason::BAD_REQUEST), refusal->field, refusal->message);
+    if (verdict.refusal) return std::unexpected(verdict.refusal->error());
     height_ = verdict.height;
     if (!context_.options.json) context_.out << success << ": final in block " << verdict.height << ".\n";
     return {};

@@ -163,10 +163,10 @@ ExitCode print_submission_result(EventSession& session, const SubmittedEvent& su
     context.out << object << '\n';
   }
   if (verdict.refusal) {
-    const Reason reason = reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST);
-    return context.report(Error{reason, json_field_path(verdict.refusal->field),
-                                refusal_for_terminal(submission, verdict.refusal->message)},
-                          ExitCode::kRefused);
+    const Error error = verdict.refusal->error();
+    return context.report(
+        Error{error.reason, json_field_path(error.field), refusal_for_terminal(submission, error.message)},
+        ExitCode::kRefused);
   }
   if (dry_run) {
     if (!context.options.json) context.out << "The ledger would accept this event. Nothing was sent.\n";

@@ -47,6 +47,9 @@ struct RefusalText {
   std::string reason;
   std::string field;
   Explanation message;
+
+  /// A reason that this release does not know becomes BAD_REQUEST.
+  [[nodiscard]] Error error() const { return {reason_from_name(reason).value_or(Reason::BAD_REQUEST), field, message}; }
 };
 
 /// The ledger's decision on an envelope: its position in the log, or a refusal.

@@ -90,9 +90,8 @@ Result<std::uint64_t> submit_key_event(const Context& context, std::string_view 
         << "accepted " << action << ": final in block " << verdict.height << '\n';
     return verdict.height;
   }
-  const Reason reason = reason_from_name(verdict.refusal->reason).value_or(Reason::BAD_REQUEST);
-  if (reason == already_sent) return 0;
-  return fail(reason, verdict.refusal->field, verdict.refusal->message);
+  if (verdict.refusal->error().reason == already_sent) return 0;
+  return std::unexpected(verdict.refusal->error());
 }
 
 Result<RotatedViewingKey> rotate_viewing_key(const Context& context, const ViewingKeyArguments& arguments) {
