@@ -284,6 +284,9 @@ test('an office stores notes and photographs, and sees its signers’ names', as
 test('a colleague finds a draft in the work queue and signs it', async () => {
   await browser.signIn(nodes.BW, keyFile('BW', 'body-BW-AUTHORITY'));
   await browser.visit(`http://${nodes.BW}/certificate/BW-0009120`);
+  // The node fills in the office's day only if it is not the day in UTC.
+  const timezoneId = new Date().getUTCHours() < 12 ? 'Etc/GMT+12' : 'Etc/GMT-12';
+  await browser.command('Emulation.setTimezoneOverride', {timezoneId});
   await browser.press('Ship the goods');
   await browser.type('[name=seals]', 'S-9120');
   await browser.press('Continue');
@@ -294,6 +297,8 @@ test('a colleague finds a draft in the work queue and signs it', async () => {
   await browser.see('Ship the goods');
   await browser.see('BW-0009120');
   await browser.press('Review');
+  await browser.find('[name=ship_day]');
+  assert.equal(await browser.run('return document.querySelector("[name=ship_day]").value'), '', 'a draft is undated');
   await browser.press('Continue');
   await sign();
   await browser.see('No drafts are waiting');

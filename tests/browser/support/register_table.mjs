@@ -178,8 +178,8 @@ function runImport(...args) {
 }
 
 /// Imports a file on the command line. Returns the texts of the rows that were left out by line, the number of rows
-/// that were on the ledger, and the codes of the checks. `answers` gives each ambiguous column's field, and that
-/// field's label in the console.
+/// that were on the ledger, and the codes of the other rows' checks. `answers` gives each ambiguous column's field, and
+/// that field's label in the console.
 async function importByCommand(file, answers) {
   if (answers) {
     const [, layout] = /by editing (.*):$/m.exec(spawnImport('--as', 'IN', '--check', file).stderr);
@@ -190,8 +190,9 @@ async function importByCommand(file, answers) {
   const {status, differing, on_ledger: known, concerns} = runImport('--as', 'IN', file);
   assert.deepEqual(faults.map(({line}) => line), differing.map(({line}) => line));
   assert.equal(status, differing.length > 0 ? 6 : 0);
-  const checks = concerns.filter(({level}) => level === 'check').map(({code}) => code);
-  return {leftOut: new Map(differing.map(({line, message}) => [line, message])), known, checks};
+  const leftOut = new Map(differing.map(({line, message}) => [line, message]));
+  const checks = concerns.filter(({level, line}) => level === 'check' && !leftOut.has(line)).map(({code}) => code);
+  return {leftOut, known, checks};
 }
 
 /// Like importByCommand(), in a console that shows the page for imports.
