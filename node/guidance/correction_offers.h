@@ -55,6 +55,7 @@ struct CorrectionOffers {
 
 /// Returns what `keys`, which belong to one party, can propose on the record with this state key in `block`. The result
 /// is empty unless they include an office of a participant that the record belongs to.
+/// An offer can depend on moving or undoing the party's own write-offs.
 CorrectionOffers correction_offers(const prepare::CorrectionReader& reader, const ledger::BlockInfo& block,
                                    const std::string& record, const std::vector<v1::KeyRecord>& keys);
 /// Returns "offers" and "blocked", as in the OpenAPI schema Corrections.
