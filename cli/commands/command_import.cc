@@ -105,7 +105,9 @@ Error open_questions_error(const std::string& place) {
 boost::json::object questions_to_json(const registers::SheetReading& reading, const Error& error) {
   boost::json::array questions;
   for (const registers::Question& question : reading.questions) questions.emplace_back(registers::to_json(question));
-  return {{"error", error_to_json(error)}, {"questions", std::move(questions)}};
+  boost::json::object failure = error_to_json(error);
+  failure.insert({{"outcome", "error"}, {"exit_code", static_cast<int>(ExitCode::kUsage)}, {"questions", questions}});
+  return failure;
 }
 
 /// Returns true if every blocking question only asks whether to ignore a column. The rows can then be checked already.

@@ -35,6 +35,7 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "node/ledger/rules_version/rules_version.h"
+#include "node/prepare/stock/allocation.h"
 #include "node/registers/assigned_ids.h"
 #include "node/registers/failed_rows.h"
 #include "proto/base/printable.h"
@@ -127,16 +128,16 @@ ExitCode save_failed(const Context& context, const ImportArguments& arguments, c
 
 /// Runs a reduced --check when the lines cannot be dry-run against the ledger, for the reason `why`. Checks each line's
 /// format. If the home folder has a genesis document, also checks that the signing key is available.
-Result<ImportCheck> check_without_ledger(const Context& context, const ImportArguments& arguments,
-                                         LoadedImport& prepared, const Result<GenesisDocument>& genesis,
-                                         const std::string& why) {
+Result<ImportReport> check_without_ledger(const Context& context, const ImportArguments& arguments,
+                                          LoadedImport& prepared, const Result<GenesisDocument>& genesis,
+                                          const std::string& why) {
   context.err << "Checking only the format of the lines, because they cannot be checked against the ledger: " << why
               << '\n';
   Wallet wallet(keys_folder(context));
   std::optional<Signers> signers;
   if (genesis) signers.emplace(wallet, *genesis, nullptr);
   registers::assign_ids(prepared.file, arguments.options.default_actor, kFirstRulesVersion);
-  ImportCheck checked = check_lines_offline(prepared.file, arguments.options, signers ? &*signers : nullptr);
+  ImportReport checked = check_lines_offline(prepared.file, arguments.options, signers ? &*signers : nullptr);
   TRY(check_no_pin_rejected());
   return checked;
 }
@@ -226,7 +227,7 @@ ImportReport run_import(const Context& context, const ImportArguments& arguments
   std::optional<bool> takes_imports;  // The answer about a producer's own stones holds for the whole file.
   if (!arguments.check_only)
     options.ask = [&](const LineResult& row, const prepare::EventWarning& warning) {
-      const bool is_asked_once = warning.name == "own_production";
+      const bool is_asked_once = warning.name == prepare::kOwnProduction;
       if (is_asked_once && takes_imports) return *takes_imports;
       context.err << "warning: before sending line " << row.line << " (" << printable(row.subject)
                   << "): " << printable(warning.text) << '\n';
@@ -252,7 +253,7 @@ ImportReport run_import(const Context& context, const ImportArguments& arguments
   return report;
 }
 
-Result<ImportCheck> run_check(const Context& context, ImportArguments arguments, LoadedImport& prepared) {
+Result<ImportReport> run_check(const Context& context, ImportArguments arguments, LoadedImport& prepared) {
   const bool shows_many = arguments.check_only && (context.options.json || !arguments.lines.empty());
   arguments.options.reviewed_rows = shows_many ? kReviewedRowsMax : kReviewedRowsDefault;
   arguments.check_only = true;
@@ -276,7 +277,7 @@ Result<ImportCheck> run_check(const Context& context, ImportArguments arguments,
   arguments.options.pace = 0;
   ImportReport outcome = run_import(context, arguments, prepared.file, *genesis, dry_run, *config, *journal, *status);
   if (outcome.stopped_by) return std::unexpected(*outcome.stopped_by);
-  return summarize_dry_run(std::move(outcome));
+  return as_check(std::move(outcome));
 }
 
 }  // namespace
@@ -285,13 +286,13 @@ ExitCode check_import(const Context& context, const ImportArguments& arguments, 
   const auto check = run_check(context, arguments, prepared);
   if (!check) return context.report(check.error());
   if (context.options.json) {
-    context.out << check->to_json() << '\n';
+    context.out << check_to_json(*check) << '\n';
   } else {
     print_signing_review(check->review, context.err);
-    check->print(context.out);
+    print_check(*check, context.out);
   }
-  const ExitCode saved = save_failed(context, arguments, prepared, check->faults);
-  return check->faults.empty() ? saved : ExitCode::kUsage;
+  const ExitCode saved = save_failed(context, arguments, prepared, check->differing);
+  return check->differing.empty() ? saved : ExitCode::kUsage;
 }
 
 void preview_import(const Context& context, const ImportArguments& arguments, const LoadedImport& prepared) {
@@ -321,7 +322,7 @@ void preview_import(const Context& context, const ImportArguments& arguments, co
   }
   print_signing_review(check->review, context.err);
   if (first_unchecked != 0) context.err << "Of the first " << kPreviewedLinesMax << " rows:\n";
-  check->print(context.err);
+  print_check(*check, context.err);
 }
 
 CommandResult send_import(const Context& context, const ImportArguments& arguments, LoadedImport& prepared) {

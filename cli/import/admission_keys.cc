@@ -81,7 +81,7 @@ NewParticipants new_participants_in(const ImportFile& file, const ImportOptions&
     if (std::string code = admitted_without_keys(line); !code.empty()) admitted.insert(std::move(code));
   NewParticipants new_participants;
   for (const registers::ImportLine& line : file.lines) {
-    if (line.number < options.first_line || line.number > options.last_line) continue;
+    if (!options.selects(line.number)) continue;
     if (admitted.contains(line.actor)) new_participants[line.actor];
     if (const std::string code = admitted_without_keys(line); !code.empty()) new_participants[code];
   }

@@ -1,5 +1,7 @@
 #include "cli/import/import_check.h"
 
+#include <algorithm>
+#include <cstdint>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -53,9 +55,10 @@ void print_check_faults(const std::vector<LineResult>& faults, bool has_recorded
 
 }  // namespace
 
-json::object ImportCheck::to_json() const {
+json::object check_to_json(const ImportReport& check) {
+  const auto record_only = std::ranges::count_if(check.differing, &LineResult::has_recorded);
   json::array list;
-  for (const auto& fault : faults) {
+  for (const auto& fault : check.differing) {
     list.push_back(json::object{{"line", fault.line},
                                 {"action", fault.action},
                                 {"reason", fault.reason},
@@ -63,67 +66,60 @@ json::object ImportCheck::to_json() const {
                                 {"message", fault.message.text()},
                                 {"stops", json::value_from(fault.advice.stops)}});
   }
-  json::object result{{"can_be_sent", can_be_sent},     {"on_ledger", on_ledger},    {"left_out", left_out},
-                      {"other_times", time_mismatches}, {"faults", std::move(list)}, {"review", review.to_json()}};
+  json::object result{{"can_be_sent", check.as_expected()}, {"on_ledger", check.accepted_before},
+                      {"left_out", check.left_out},         {"other_times", check.time_mismatches},
+                      {"faults", std::move(list)},          {"review", check.review.to_json()}};
   if (record_only > 0) result["record_only"] = record_only;
-  advice.add_to(result);
-  history.add_to(result);
-  if (confidential) confidential->add_to(result);
+  check.advice.add_to(result);
+  check.history.add_to(result);
+  if (check.confidential) check.confidential->add_to(result);
   return result;
 }
 
-void ImportCheck::print(std::ostream& out) const {
-  const std::uint64_t to_send = can_be_sent - on_ledger;
+void print_check(const ImportReport& check, std::ostream& out) {
+  const auto record_only =
+      static_cast<std::uint64_t>(std::ranges::count_if(check.differing, &LineResult::has_recorded));
+  const std::uint64_t to_send = check.as_expected() - check.accepted_before;
   out << format_count(to_send) << (to_send == 1 ? " row" : " rows") << " can be sent"
       << (record_only > 0 ? " in full\n" : "\n");
   if (record_only > 0)
     out << format_count(record_only) << (record_only == 1 ? " row" : " rows")
         << " will record the printed certificate, but not confirm its receipt\n";
-  if (on_ledger > 0)
-    out << format_count(on_ledger) << (on_ledger == 1 ? " row is" : " rows are")
+  if (check.accepted_before > 0)
+    out << format_count(check.accepted_before) << (check.accepted_before == 1 ? " row is" : " rows are")
         << " already on the ledger, and will be skipped\n";
-  if (left_out > 0) {
-    out << format_count(left_out)
+  if (check.left_out > 0) {
+    out << format_count(check.left_out)
         << " will be skipped, because the event is unknown to this release or the signing key is not in the home "
            "folder\n";
   }
-  if (time_mismatches > 0) out << time_mismatch_notice(time_mismatches);
-  if (confidential) confidential->print_unchecked(out);
-  history.print(out, true);
-  advice.print_checks(out);
-  advice.print_rows(out);
+  if (check.time_mismatches > 0) out << time_mismatch_notice(check.time_mismatches);
+  if (check.confidential) check.confidential->print_unchecked(out);
+  check.history.print(out, true);
+  check.advice.print_checks(out);
+  check.advice.print_rows(out);
   if (record_only > 0) {
     out << "\nRows that will be recorded, but not confirmed:\n";
-    print_check_faults(faults, true, out);
+    print_check_faults(check.differing, true, out);
   }
-  if (faults.size() == record_only) return;
-  if (!advice.lines.empty() || !history.empty() || record_only > 0) out << "\nRows that cannot be sent:\n";
-  print_check_faults(faults, false, out);
+  if (check.differing.size() == record_only) return;
+  if (!check.advice.lines.empty() || !check.history.empty() || record_only > 0) out << "\nRows that cannot be sent:\n";
+  print_check_faults(check.differing, false, out);
 }
 
-ImportCheck summarize_dry_run(ImportReport report) {
-  ImportCheck check{.can_be_sent = report.lines - report.left_out - report.differing.size(),
-                    .on_ledger = report.accepted_before,
-                    .left_out = report.left_out,
-                    .time_mismatches = report.time_mismatches,
-                    .faults = std::move(report.differing),
-                    .advice = std::move(report.advice),
-                    .history = std::move(report.history),
-                    .confidential = std::move(report.confidential),
-                    .review = std::move(report.review)};
-  for (LineResult& fault : check.faults) {
-    if (fault.has_recorded) ++check.record_only;
+ImportReport as_check(ImportReport report) {
+  for (LineResult& fault : report.differing) {
     if (fault.outcome == LineOutcome::kStopped) fault.reason = kStoppedReason;
     if (fault.reason.empty() && fault.outcome != LineOutcome::kAccepted)
       fault.reason = reason_name(Reason::BAD_REQUEST);
     if (fault.outcome == LineOutcome::kAccepted)
       fault.message = "the ledger would accept this row, but the file expects \"" + fault.expected + "\"";
   }
-  return check;
+  return report;
 }
 
-ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& options, Signers* signers) {
-  ImportCheck check;
+ImportReport check_lines_offline(const ImportFile& file, const ImportOptions& options, Signers* signers) {
+  ImportReport check;
   check.review = SigningReview(options.reviewed_rows);
   for (const registers::ImportLine& line : file.lines) {
     if (!options.selects(line.number)) continue;
@@ -138,12 +134,12 @@ ImportCheck check_lines_offline(const ImportFile& file, const ImportOptions& opt
     const bool is_sound = !fault;
     if (is_sound && signers != nullptr) fault = key_fault(*signers, line, options.party_of(line));
     if (!fault && line.event) add_uncompleted(line, options.party_of(line), check.review);
-    if (!fault)
-      ++check.can_be_sent;
-    else if (may_be_skipped(line) && (!is_event || is_sound))
+    ++check.lines;
+    if (!fault) continue;
+    if (may_be_skipped(line) && (!is_event || is_sound))
       ++check.left_out;
     else
-      check.faults.push_back(result_of(line, *fault));
+      check.differing.push_back(result_of(line, *fault));
   }
   return check;
 }

@@ -46,12 +46,6 @@ std::string outcome_text(const LineResult& result) {
   return {};
 }
 
-json::object counts_to_json(const std::map<std::string, std::uint64_t>& counts) {
-  json::object object;
-  for (const auto& [name, count] : counts) object[name] = count;
-  return object;
-}
-
 void print_omitted_count(std::size_t lines, std::ostream& out) {
   if (lines > kLinesShown) out << "and " << format_count(lines - kLinesShown) << " more (use --json to list all)\n";
 }
@@ -170,7 +164,7 @@ std::string time_mismatch_notice(std::uint64_t lines) {
 }
 
 void ConfidentialCounts::add_to(json::object& report) const {
-  report["dropped_prices"] = counts_to_json(dropped_prices);
+  report["dropped_prices"] = json::value_from(dropped_prices);
   report["prices_not_compared"] = unchecked_prices;
   report["viewing_keys"] = viewing_keys;
   report["review_texts_held_back"] = hidden_texts;
@@ -269,8 +263,8 @@ json::object ImportReport::to_json() const {
                       {"detours", failovers},
                       {"lines", lines},
                       {"left_out", left_out},
-                      {"not_understood", counts_to_json(not_understood)},
-                      {"without_key", counts_to_json(without_key)},
+                      {"not_understood", json::value_from(not_understood)},
+                      {"without_key", json::value_from(without_key)},
                       {"differing", std::move(list)},
                       {"seconds", seconds}};
   advice.add_to(report);
@@ -305,10 +299,8 @@ void ImportReport::print(std::ostream& out) const {
   for (const auto& [party, number] : without_key)
     fields.add(party.empty() ? "rows that need --as" : "rows without a signing key for " + party, format_count(number));
   fields.add("of these, skipped", count(left_out));
-  if (has_expectations) {
-    fields.add("rows with the expected result",
-               format_count(lines - left_out - differing.size()) + " of " + format_count(lines - left_out));
-  }
+  if (has_expectations)
+    fields.add("rows with the expected result", format_count(as_expected()) + " of " + format_count(lines - left_out));
   fields.add("time", tenths(seconds) + " s");
   fields.print(out);
   if (time_mismatches > 0) out << '\n' << time_mismatch_notice(time_mismatches);

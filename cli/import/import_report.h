@@ -117,6 +117,7 @@ struct ImportReport {
 
   void add(LineResult result);
   [[nodiscard]] std::uint64_t done() const { return accepted + refused + in_genesis + held + stopped + not_in_effect; }
+  [[nodiscard]] std::uint64_t as_expected() const { return lines - left_out - differing.size(); }
   [[nodiscard]] ExitCode exit_code() const;
   [[nodiscard]] boost::json::object to_json() const;
   void print(std::ostream& out) const;

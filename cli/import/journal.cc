@@ -6,9 +6,9 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <boost/json.hpp>
 #include <cerrno>
-#include <cstring>
 #include <functional>
 #include <sstream>
 #include <utility>
@@ -28,11 +28,7 @@ namespace json = boost::json;
 constexpr std::string_view kJournalExtension = ".kimberlite-import";
 constexpr std::size_t kFileDigestShown = 16;
 
-ImportStep step_named(std::string_view name) {
-  if (name == step_name(ImportStep::kRecord)) return ImportStep::kRecord;
-  if (name == step_name(ImportStep::kAttestation)) return ImportStep::kAttestation;
-  return name == step_name(ImportStep::kEvent) ? ImportStep::kEvent : ImportStep::kAcknowledgement;
-}
+constexpr std::array<std::string_view, 4> kStepNames{"record", "acknowledgement", "event", "attestation"};
 
 std::uint64_t number_at(const json::object& object, std::string_view key) {
   const auto* value = object.if_contains(key);
@@ -71,9 +67,7 @@ Verdict verdict_of(const json::object& record, const std::string& envelope) {
 }  // namespace
 
 std::string_view step_name(ImportStep step) {
-  if (step == ImportStep::kRecord) return "record";
-  if (step == ImportStep::kAttestation) return "attestation";
-  return step == ImportStep::kEvent ? "event" : "acknowledgement";
+  return kStepNames.at(static_cast<std::size_t>(step));
 }
 
 std::optional<v1::Envelope> ImportJournal::Entry::payload() const {
@@ -151,18 +145,14 @@ void ImportJournal::CloseDescriptor::operator()(const int* descriptor) const {
 // Takes an exclusive lock, which the system releases when the process exits. Two concurrent imports of one file would
 // each sign the lines that the other has not recorded yet.
 Result<void> ImportJournal::lock() {
-  constexpr mode_t kMode = 0644;
-  const int descriptor = ::open(path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, kMode);
-  if (descriptor < 0) {
-    return fail(Reason::STORE_IO, path_.string(),
-                std::string("cannot write the import journal: ") + std::strerror(errno));
-  }
+  const int descriptor = ::open(path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, kPublicMode);
+  if (descriptor < 0) return io_failure(path_, "cannot write the import journal", errno);
   lock_.reset(new int(descriptor));
   if (::flock(descriptor, LOCK_EX | LOCK_NB) == 0) return {};
   if (errno == EWOULDBLOCK)
     return fail(Reason::BAD_REQUEST, path_.string(), "another process is importing this file",
                 "Wait for that process to finish, or stop it.");
-  return fail(Reason::STORE_IO, path_.string(), std::string("cannot lock the import journal: ") + std::strerror(errno));
+  return io_failure(path_, "cannot lock the import journal", errno);
 }
 
 Result<void> ImportJournal::read(const std::string& text, const Digest& file, const Digest& chain_id) {
@@ -199,7 +189,8 @@ Result<void> ImportJournal::read_record(std::string_view row, const std::filesys
     return fail(Reason::BAD_REQUEST, path.string(), "a record in this import journal is damaged",
                 "Move the journal out of the folder, then import again.");
   const auto& record = value.get_object();
-  const ImportStep step = step_named(text_at(record, "step"));
+  const auto step =
+      static_cast<ImportStep>(std::ranges::find(kStepNames, text_at(record, "step")) - kStepNames.begin());
   Entry& entry = entries[{number_at(record, "line"), step}];
   if (const auto envelope = from_base64(text_at(record, "envelope")); envelope && !envelope->empty())
     entry = {*envelope, {}, from_hex(text_at(record, "seed")).value_or("")};
@@ -290,8 +281,7 @@ Result<void> ImportJournal::record_envelope(std::uint64_t line, ImportStep step,
 
 Result<void> ImportJournal::make_private() {
   if (!writable_ || ::fchmod(*lock_, kSecretMode) == 0) return {};
-  return fail(Reason::STORE_IO, path_.string(),
-              std::string("cannot restrict access to the import journal: ") + std::strerror(errno));
+  return io_failure(path_, "cannot restrict access to the import journal", errno);
 }
 
 Result<void> ImportJournal::record_verdict(std::uint64_t line, ImportStep step, const Verdict& verdict) {

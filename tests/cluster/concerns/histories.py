@@ -74,7 +74,7 @@ class Network:
         others = [event for event in events if event not in reports]
         for are_corrections, group in groupby(others, lambda event: event["action"].startswith("correct.")):
             if not are_corrections:
-                self.run("import", self.write_events(phase, group), "--despite", "banned")
+                self.run("import", self.write_events(phase, group), "--despite", "banned,held")
                 continue
             # An import reports a pending correction as unfinished, and never signs with a second key.
             for event in group:

@@ -128,7 +128,7 @@ TEST_F(ImportOfRecordings, NeverConfirmsARecordThatIsOnHold) {
   const std::string text = import_register(row + "IN-TRADER-01\n");
   EXPECT_EQ(run_import(text, "IN", "week"), "0 accepted, 0 known, 1 recorded, 1 held; 2 WRONG_STATE ");
   std::ostringstream check;
-  summarize_dry_run(report_).print(check);
+  print_check(as_check(report_), check);
   EXPECT_THAT(check.str(), ::testing::StartsWith("0 rows can be sent in full\n1 row will record the printed"));
   EXPECT_THAT(report_.differing.at(0).message.text(),
               ::testing::HasSubstr("as AO-0000001-IN, which starts on hold (another"));
