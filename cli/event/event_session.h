@@ -45,7 +45,7 @@ struct EventSession {
   EventArguments arguments;
   Wallet wallet;
   Submitter submitter;
-  CachedLedger ledger{submitter, {}};
+  CachedLedger ledger{submitter};
   Attachments attachments{context, genesis, config};
   PriceEncryption encryption{context, config, genesis};
   std::optional<ValueReader> values;            ///< set while signing on a network with confidential values

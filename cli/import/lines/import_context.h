@@ -61,7 +61,7 @@ struct ImportContext {
   TimeMs ledger_time;  ///< at `start`, or after the last advance of a simulated clock
   const ImportOptions options;
   std::chrono::steady_clock::time_point start = std::chrono::steady_clock::now();
-  CachedLedger ledger{backend, {}, options.now};
+  CachedLedger ledger{backend, options.now};
   Signers signers{wallet, genesis, &ledger};
   std::optional<ConfidentialImport> confidential = {};
   ImportReport report = {};

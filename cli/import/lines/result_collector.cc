@@ -31,7 +31,8 @@ std::size_t duplicate_key(const LineResult& result) {
 
 void describe_left_out(const LeftOut& end, LineResult& result) {
   result.outcome = end.outcome;
-  if (end.outcome == LineOutcome::kRefused || end.outcome == LineOutcome::kHeld) result.reason = reason_name(end.cause.reason);
+  if (end.outcome == LineOutcome::kRefused || end.outcome == LineOutcome::kHeld)
+    result.reason = reason_name(end.cause.reason);
   result.field = json_field_path(end.cause.field);
   result.message = end.cause.message;
 }
@@ -78,7 +79,8 @@ void ResultCollector::add_accepted_event(const ActiveLine& active) {
   if (step == ImportStep::kAcknowledgement) ++report.acknowledgements;
   if (step == ImportStep::kAttestation) report.history.add_attestation();
   if (step == ImportStep::kEvent && prepare::asks_for_allocation(*line.event)) ++report.allocated;
-  const auto envelope = report.review.has_room_for(line.number) ? context_.journal.payload(line.number, step) : std::nullopt;
+  const auto envelope =
+      report.review.has_room_for(line.number) ? context_.journal.payload(line.number, step) : std::nullopt;
   if (!envelope) return report.review.omit(line.number);
   const registers::ImportLine printed = line.printed ? line.printed->as_line() : registers::ImportLine();
   const registers::ImportLine* source = step == ImportStep::kRecord ? &printed : &line;
@@ -118,25 +120,26 @@ void ResultCollector::add(ActiveLine active, const LineStep& end) {
 
 void ResultCollector::describe_refusal(const RefusalText& refusal, const v1::Event& event, LineResult& result) const {
   result.outcome = LineOutcome::kRefused;
-    result.reason = refusal.reason;
-    result.field = json_field_path(refusal.field);
-    result.message = refusal.message;
-    // The rules report a printed number that fits several records as unknown.
-    const auto ambiguous = std::ranges::find(result.advice.warnings, "ambiguous", &prepare::EventWarning::name);
-    if (ambiguous != result.advice.warnings.end()) result.message = ambiguous->text;
-    if (result.has_recorded)
-      result.message = result.message.prefixed("the certificate is recorded, but its receipt was refused: ");
-    if (result.reason == reason_name(Reason::EXISTS_ALREADY) && registers::has_assigned_id(event))
-      result.message.add_remedy(
-          std::string(context_.confidential ? "A row that is identical, apart from its price," : "An identical row") +
-          " was imported before. If this row is a separate event, give it a new id in "
-          "the column \"id\".");
+  result.reason = refusal.reason;
+  result.field = json_field_path(refusal.field);
+  result.message = refusal.message;
+  // The rules report a printed number that fits several records as unknown.
+  const auto ambiguous = std::ranges::find(result.advice.warnings, "ambiguous", &prepare::EventWarning::name);
+  if (ambiguous != result.advice.warnings.end()) result.message = ambiguous->text;
+  if (result.has_recorded)
+    result.message = result.message.prefixed("the certificate is recorded, but its receipt was refused: ");
+  if (result.reason == reason_name(Reason::EXISTS_ALREADY) && registers::has_assigned_id(event))
+    result.message.add_remedy(
+        std::string(context_.confidential ? "A row that is identical, apart from its price," : "An identical row") +
+        " was imported before. If this row is a separate event, give it a new id in "
+        "the column \"id\".");
 }
 
 void ResultCollector::mark_on_ledger(const v1::Event& event, LineResult& result) {
   result.outcome = LineOutcome::kAccepted;
   result.on_ledger = true;
-  if (context_.confidential && context_.confidential->is_price_unknown(result.party, event)) result.is_price_unchecked = true;
+  if (context_.confidential && context_.confidential->is_price_unknown(result.party, event))
+    result.is_price_unchecked = true;
 }
 
 Result<void> ResultCollector::report_corrections() {
@@ -190,27 +193,27 @@ void ResultCollector::report_refused_lines(bool nodes_respond) {
 Result<void> ResultCollector::report_cancelled_rows(const registers::SheetReading& reading) {
   std::vector<const registers::SkippedRow*> rows;
   for (const registers::SkippedRow& row : reading.skipped)
-    if (is_certificate_number(row.number) && context_.options.selects(row.line))
-      rows.push_back(&row);
+    if (is_certificate_number(row.number) && context_.options.selects(row.line)) rows.push_back(&row);
   for (std::size_t index = 0; index < rows.size(); ++index) {
     const std::string& number = rows[index]->number;
-    const std::string party = context_.options.default_actor.empty() ? exporter_of(context_.genesis, number) : context_.options.default_actor;
+    const std::string party =
+        context_.options.default_actor.empty() ? exporter_of(context_.genesis, number) : context_.options.default_actor;
     context_.set_upcoming([&rows, index](const std::string&) {
       std::vector<std::string> numbers;
       for (std::size_t at = index; at < std::min(rows.size(), index + kUpcomingIdsMax); ++at)
         numbers.push_back(rows[at]->number);
       return numbers;
     });
-    auto found = context_.ledger.read_state(party, [&](const StateReader& state) {
+    auto found = context_.ledger.read_stored(party, [&](const StateReader& state) {
       return prepare::cancelled_row_warning(state, {party, context_.now()}, number);
     });
     context_.set_upcoming({});
     TRY_ASSIGN(const auto warning, std::move(found));
     if (warning)
       context_.report.advice.add({.line = rows[index]->line,
-                          .action = reading.map.event,
-                          .subject = number,
-                          .advice = {.warnings = {*warning}}});
+                                  .action = reading.map.event,
+                                  .subject = number,
+                                  .advice = {.warnings = {*warning}}});
   }
   return {};
 }

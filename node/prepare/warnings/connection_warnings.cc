@@ -2,7 +2,6 @@
 
 #include <absl/strings/str_join.h>
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -185,12 +184,6 @@ void add_connection_warnings(const StateReader& state, const v1::Event& event, c
     warn_of_recorded_number(rules.context(), event.certificate_issue(), signer.party, warnings);
   else
     warn_of_second_issue(rules.context(), event_certificate_number(event), warnings);
-}
-
-Result<void> check_not_recorded(const std::vector<EventWarning>& warnings) {
-  const auto found = std::ranges::find(warnings, kRecordedExport, &EventWarning::name);
-  if (found == warnings.end()) return {};
-  return fail(Reason::DUPLICATE_NUMBER, "number", found->parts);
 }
 
 }  // namespace kimberlite::prepare

@@ -9,7 +9,6 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/prepare/stock/declared_lots.h"
 #include "node/prepare/warnings/warnings.h"
-#include "proto/base/error.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::prepare {
@@ -26,9 +25,5 @@ inline constexpr std::string_view kRecordedExport = "recorded_export";
 /// REQUIRES: the genesis state is applied.
 void add_connection_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
                              DeclaredLots& lots, std::vector<EventWarning>& warnings);
-
-/// Fails with DUPLICATE_NUMBER if the warnings show that the event issues a shipment that its importer has recorded.
-/// The rules would accept it, so that no record can block a number. Contesting the record ends the refusal.
-Result<void> check_not_recorded(const std::vector<EventWarning>& warnings);
 
 }  // namespace kimberlite::prepare

@@ -12,7 +12,6 @@
 #include "node/ledger/transaction.h"
 #include "node/prepare/warnings/amendment_draft.h"
 #include "proto/base/formats.h"
-#include "proto/text/message_json.h"
 #include "proto/text/nearest.h"
 #include "proto/text/pseudonym.h"
 
@@ -117,16 +116,6 @@ void add_trader_warnings(const StateReader& state, const v1::Event& event, const
   for (const v1::NamedKey& key : event.participant_admit().traders())
     check.registered(event.participant_admit().code(), key.holder());
   traders.remember(event, party);
-}
-
-Result<void> check_no_name_converted(const std::vector<EventWarning>& warnings, const boost::json::object& typed) {
-  for (const EventWarning& warning : warnings) {
-    if (warning.name != kPossibleName) continue;
-    const std::string field = text_at(warning.values, "field");
-    if (text_at(typed, field) != text_at(warning.values, "trader"))
-      return fail(Reason::UNKNOWN_TRADER, field, warning.parts);
-  }
-  return {};
 }
 
 }  // namespace kimberlite::prepare

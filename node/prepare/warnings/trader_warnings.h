@@ -7,7 +7,6 @@
 // - "new_pseudonym": the event registers a pseudonym that could be a company's name.
 #pragma once
 
-#include <boost/json.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,7 +14,6 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/prepare/warnings/trader_directory.h"
 #include "node/prepare/warnings/warnings.h"
-#include "proto/base/error.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::prepare {
@@ -26,10 +24,6 @@ inline constexpr std::string_view kPossibleName = "possible_name";
 /// REQUIRES: the genesis state is applied.
 void add_trader_warnings(const StateReader& state, const v1::Event& event, const std::string& party,
                          TraderDirectory& traders, std::vector<EventWarning>& warnings);
-
-/// Fails with UNKNOWN_TRADER if a warning reports a possible name, unless `typed`, the user's own fields, has exactly
-/// that code. Otherwise the client would have made a pseudonym from a name, as EXAMPLEGEMS from "Examplegems".
-Result<void> check_no_name_converted(const std::vector<EventWarning>& warnings, const boost::json::object& typed);
 
 /// Returns a sentence, without a full stop, that the trader is not registered. It names the closest pseudonym, if any.
 std::string describe_unregistered(const std::string& participant, const std::string& trader,
