@@ -159,7 +159,7 @@ Result<Submissions> LineReviewer::with_acknowledgement(const registers::ImportLi
 }
 
 Result<std::optional<Error>> LineReviewer::predict_refusal(const Submissions& events) {
-  if (context_.is_replay()) context_.ledger.invalidate("network");  // That record has the simulated clock.
+  if (context_.is_replay()) context_.ledger.invalidate(ledger::key_of<v1::ClockRecord>());
   RemoteState state(
       [&](const std::string& key) { return context_.ledger.stored_record(events.back().signer.party, key); });
   std::optional<Error> refusal;
