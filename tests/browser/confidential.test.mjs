@@ -340,6 +340,11 @@ test('an unchecked value is counted, and a restated weight stands apart from the
       /US\$196,524\.27 · exact sum · 1 value unchecked\s+The latest reports state/);
   assert.match(
       office.kimberlite('show', total, '--read-as', 'BW/BW-TRADER-01'), /can include values that no second government/);
+
+  office.kimberlite('stats', 'publish', '2008Q1', '--as', 'BW', '--disclose');
+  office.kimberlite('clock', 'advance', '2008-12-15T08:00:00Z');
+  await open('figures?list=published&year=2008');
+  assert.match(await see('With adjustments: late entries'), /All participants.*8,000\.00 · with adjustments/s);
 });
 
 test(

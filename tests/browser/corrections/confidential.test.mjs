@@ -115,7 +115,10 @@ test('two deliveries add up to the declared value', async () => {
   await browser.find('main [name=cause]');
   await officer.review({value_cents: '5000'});
   await officer.sign();
-  await start(whole, 'receipt.supplement', {weight_centicarats: '300', id: 'REST'});
+  await officer.open(`certificate/${whole}`);
+  await browser.act('receipt.supplement');
+  await browser.press('Resume');
+  await browser.press('Continue');
   await browser.see('3,000.00');
   await sign();
 });

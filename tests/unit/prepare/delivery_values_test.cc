@@ -23,8 +23,9 @@ using namespace test;
 class DeliveryValues : public testing::TestWithParam<bool> {
  protected:
   void ship_under(std::uint32_t rules) {
-    world_ = ledger::world_under(rules, [](v1::Genesis& genesis) {
+    world_ = ledger::world_under(rules, [rules](v1::Genesis& genesis) {
       if (GetParam()) make_confidential(genesis);
+      genesis.set_rules(rules);
     });
     accept(world_, office_key("BW"), production(world_, kNumber, "EC"), ship(kNumber));
   }

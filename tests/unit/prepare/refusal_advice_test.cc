@@ -5,6 +5,8 @@
 #include <boost/json.hpp>
 #include <string>
 
+#include "proto/messages/event.h"
+#include "proto/messages/forms.h"
 #include "tests/unit/rules_5/correcting.h"
 #include "tests/unit/rules_5/stock_events.h"
 
@@ -42,7 +44,10 @@ TEST_F(RefusalAdvice, RevivesACertificateWhoseSourceIsUsedUp) {
 TEST_F(RefusalAdvice, ReturnsGoodsWhoseDocumentHasAnotherNumber) {
   ship_to("IN");
   by("IN", arrive(kNumber), test::refuse(kNumber));
-  EXPECT_THAT(advice(office_key("IN"), technical_issue(kNumber, "TC/12/2027")), HasSubstr("in the reason"));
+  const v1::Event event = technical_issue(kNumber, "TC/12/2027");
+  const auto printed = check_forms(*open_event(event).value().message);
+  ASSERT_FALSE(printed);
+  EXPECT_THAT(printed.error().message.text(), HasSubstr("in the reason"));
   by("IN", with(technical_issue(kNumber, "IN-T000012"), {{"cause", "printed as TC/12/2027"}}));
 }
 
