@@ -97,6 +97,7 @@ export function missingDollars(name: string, columns: string[]): Missing {
                                    '';
     const prefix = /^(\w+?_)??(?:value_)?cents$/.exec(column);
     if (!prefix || row[column] !== undefined || optionalColumn.test(column)) return '';
+    if (adjustedCents(row, column) !== undefined) return translate('total_adjusted');
     const what = prefix[1]?.replace(/^value_$/, '') ?? '';
     const weight = [
       `${what}centicarats`, `${what}weight_centicarats`, ...what === 'price_' ? ['centicarats'] : []
@@ -108,7 +109,6 @@ export function missingDollars(name: string, columns: string[]): Missing {
     if (columns.includes('rows')) return translate('total_no_sum');  // a sum has lost the statuses of its rows
     const status = asStatus(row[`${what}status`] ?? 'held_back');
     if (columns.includes(`${what}status`) && !row[`${what}status`]) return translate('total_not_reported');
-    if (adjustedCents(row, column) !== undefined) return translate('total_adjusted');
     return translate(
         status === 'held_back'   ? 'total_held_back' :
             status === 'partial' ? 'total_partial' :
