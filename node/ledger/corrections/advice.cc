@@ -33,6 +33,9 @@ Remedy advice_on_state(const v1::CertificateRecord& certificate, const EventKind
                                     certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL))
     return "If the goods have not left, void the certificate (event cert.void) and issue another. Otherwise enter the "
            "shipment first (event cert.ship).";
+  if (event.name == "receipt.supplement" &&
+      (certificate.state() == v1::CERTIFICATE_STATE_SHIPPED || certificate.state() == v1::CERTIFICATE_STATE_ARRIVED))
+    return "Enter the receipt of the first delivery before this one.";
   const std::vector<CertificateStep> steps = steps_of(certificate);
   if (steps.empty() || step_entered_by(event.name) == v1::STEP_KIND_UNSPECIFIED) return {};
   if (event.name == "cert.void" && steps.back().kind == v1::STEP_KIND_SHIPMENT)

@@ -51,6 +51,13 @@ TEST_F(RefusalAdvice, ReturnsGoodsWhoseDocumentHasAnotherNumber) {
   by("IN", with(technical_issue(kNumber, "IN-T000012"), {{"cause", "printed as TC/12/2027"}}));
 }
 
+TEST_F(RefusalAdvice, ConfirmsTheFirstDeliveryBeforeALaterOne) {
+  ship_to("IN");
+  const v1::Event later = with(supplement(kNumber, kWeight / 2), {{"id", "REST"}});
+  EXPECT_THAT(advice(office_key("IN"), later), HasSubstr("first delivery"));
+  by("IN", confirm_alone(kNumber, "IN", kWeight / 2), later);
+}
+
 TEST_F(RefusalAdvice, ReexportsSeizedAndForfeitedGoods) {
   const auto export_of = [&](const char* source, const char* number) {
     return reexport(world, number, "IN", {{source, kWeight}}, "BW");
