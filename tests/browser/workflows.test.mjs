@@ -160,7 +160,7 @@ test('an officer in Mumbai finds it among today’s work, weighs it and confirms
   await sign();
   await browser.see('weigh the goods and confirm receipt');
   await browser.press('Confirm receipt');
-  await fill({weight_centicarats: '1,000.35', parcels: '1'});
+  await fill({weight_centicarats: '1,000.35', value_cents: '70400', parcels: '1'});
   await sign('250.15 carats less than declared');
   await browser.see('Received, less than declared');
   await browser.press('Work queue');
