@@ -72,8 +72,10 @@ class MovePlanner {
         names.push_back(
             absl::StrCat(id, " (", format_hundredths(one.record.weight_centicarats()), " ct", one.obstacle, ")"));
     if (names.empty()) return std::nullopt;
-    name_entries("write-offs that took these carats", std::move(names), refusal_.message);
     auto move = is_freed ? make_move() : std::nullopt;
+    // The usual advice, to undo the write-offs or to look for missing imports, would mislead.
+    if (move) refusal_.message = Explanation(refusal_.message.cause());
+    name_entries("write-offs that took these carats", std::move(names), refusal_.message);
     refusal_.message.add_remedy(
         move ? Remedy("They can be moved to other lots.", {"correct.write_off"}, "")
              : "If one took the wrong lot, undo it" + by_correction("correct.write_off") +
