@@ -14,7 +14,6 @@
 #include "proto/messages/envelope.h"
 #include "proto/messages/event.h"
 #include "proto/messages/strict.h"
-#include "proto/text/event_json.h"
 
 namespace kimberlite::cli {
 
@@ -56,11 +55,8 @@ Result<prepare::Encrypted> PriceEncryption::encrypt(const EncryptionRequest& req
   TRY_ASSIGN(const EventContent content, open_event(event));
   const bool carries_value = content.kind->encrypted_value_field != nullptr;
   if (carries_value && request.will_send) {
-    retry_file_ =
-        std::filesystem::path(context_.options.home) / "unanswered" /
-        (sha256(request.party + serialize_canonical(request.undated.ByteSizeLong() > 0 ? request.undated : event))
-             .hex() +
-         ".event");
+    retry_file_ = std::filesystem::path(context_.options.home) / "unanswered" /
+                  (sha256(request.party + serialize_canonical(request.undated)).hex() + ".event");
     v1::Event earlier;
     if (auto bytes = read_file(retry_file_, kEnvelopeBytesMax);
         bytes && earlier.ParseFromString(*bytes) && event_name(earlier) == event_name(event)) {
@@ -84,11 +80,11 @@ Result<prepare::Encrypted> PriceEncryption::encrypt(const EncryptionRequest& req
           "Where a node can be reached, run `kimberlite prove " + key + "`, and give its file with --with-proof.");
     return founding(key);
   });
-  RemoteState stated(request.is_offline || !request.stated ? founding : request.stated);
+  RemoteState stated(request.is_offline ? founding : request.stated);
   TRY_ASSIGN(auto encrypted, stated.read([&](const StateReader& state) {
     return prepare::encrypt(
         {state, request.ledger_time, genesis_.chain_id.view(), request.party, request.open, &proven.reader()}, event,
-        request.stated ? request.typed : event_to_json(event));
+        request.typed);
   }));
   if (encrypted) encrypted_event_ = serialize_canonical(encrypted->event);
   return encrypted;

@@ -3,6 +3,8 @@
 #include <memory>
 #include <utility>
 
+#include <optional>
+#include <string>
 #include "cli/nodes/failover.h"
 #include "cli/nodes/http_get.h"
 #include "cli/nodes/record_pages.h"
@@ -19,15 +21,6 @@ prepare::TableLookup make_table_lookup(const ClientConfig& config, std::int64_t 
     auto body = call_unless_silent(node, {NodePort::kHttp, timeout_ms}, [&] { return (*http)->get("/v1/" + query); });
     if (body) return prepare::TableResponse{*std::move(body), !(*http)->stale_reason().empty()};
     return std::nullopt;
-  };
-}
-
-UsualFiguresLookup make_usual_figures_lookup(prepare::TableLookup lookup) {
-  return [read = std::move(lookup)](const std::string& exporter) -> std::optional<tables::UsualFigures> {
-    const auto response = read(tables::to_target(tables::usual_query(exporter)));
-    if (!response) return std::nullopt;
-    const auto result = tables::query_result_from_json(response->json);
-    return result ? std::optional(tables::usual_figures(*result)) : std::nullopt;
   };
 }
 

@@ -3,14 +3,10 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
-#include <optional>
-#include <string>
 
 #include "cli/home/home.h"
 #include "node/prepare/ledger_view.h"
 #include "node/prepare/warnings/repeat_finder.h"
-#include "node/tables/typical_figures.h"
 
 namespace kimberlite::cli {
 
@@ -20,10 +16,6 @@ inline constexpr std::int64_t kAdvisoryQueryTimeoutMs = 2'000;
 /// Returns a lookup whose copies share one connection. A node that has just failed to respond is not queried.
 /// An allocation cannot go on without the result, so it passes the user's timeout.
 prepare::TableLookup make_table_lookup(const ClientConfig& config, std::int64_t timeout_ms = kAdvisoryQueryTimeoutMs);
-
-/// Returns an exporter's typical figures, or nullopt if they are unavailable.
-using UsualFiguresLookup = std::function<std::optional<tables::UsualFigures>(const std::string& exporter)>;
-UsualFiguresLookup make_usual_figures_lookup(prepare::TableLookup lookup);
 
 /// Returns the searches for preparing events. `height` is that of the newest final block.
 prepare::Lookups make_lookups(const ClientConfig& config, std::int64_t timeout_ms, std::uint64_t height);

@@ -89,11 +89,4 @@ RemoteState::Fetch proven_records(const ClientConfig& config, const GenesisDocum
   };
 }
 
-RemoteState proven_state(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms) {
-  return RemoteState([&config, &genesis, timeout_ms](const std::string& key) -> Result<std::optional<std::string>> {
-    TRY_ASSIGN(auto record, fetch_proven_record(config, genesis, timeout_ms, key));
-    return std::move(record.value);
-  });
-}
-
 }  // namespace kimberlite::cli

@@ -52,7 +52,4 @@ Result<ProvenRecord> fetch_proven_or_founding(const ClientConfig& config, const 
 /// Returns a source of the values from fetch_proven_or_founding(). REQUIRES: `config` and `genesis` outlive it.
 RemoteState::Fetch proven_records(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms);
 
-/// Returns a state that reads each record with fetch_proven_record(). REQUIRES: `config` and `genesis` outlive it.
-RemoteState proven_state(const ClientConfig& config, const GenesisDocument& genesis, std::int64_t timeout_ms);
-
 }  // namespace kimberlite::cli

@@ -11,6 +11,7 @@
 
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/event.pb.h"
+#include "node/facts/state_view.h"
 #include "node/prepare/warnings/warnings.h"
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/compound_headings.h"
@@ -27,13 +28,8 @@ using registers::SheetKind;
 constexpr std::size_t kRowsShown = 5;
 constexpr std::size_t kJoinedShown = 100;
 
-/// An empty state, for finding the warnings that need no ledger data.
-class EmptyLedger : public StateReader {
- public:
-  [[nodiscard]] std::optional<std::string> get(std::string_view /*key*/) const override { return std::nullopt; }
-};
-
 void print_register_warnings(const std::vector<registers::ImportLine>& lines, std::ostream& out) {
+  const facts::StateView empty([](std::string_view) { return std::nullopt; });
   std::vector<const v1::Event*> events;
   for (const auto& line : lines)
     if (line.event) events.push_back(line.event.get());
@@ -42,7 +38,7 @@ void print_register_warnings(const std::vector<registers::ImportLine>& lines, st
   for (const auto& line : lines) {
     if (!line.event) continue;
     for (const auto& warning :
-         prepare::warnings_about(EmptyLedger(), *line.event, [&](const std::string&) { return std::optional(usual); }))
+         prepare::warnings_about(empty, *line.event, [&](const std::string&) { return std::optional(usual); }))
       if (++warning_count <= kRowsShown)
         out << "  line " << line.number << ", " << event_certificate_number(*line.event) << ": " << warning.text
             << '\n';

@@ -17,13 +17,6 @@ ValidatorSet with_replaced_key(const ValidatorSet& validators, const Validator& 
   return ValidatorSet(std::move(all));
 }
 
-std::optional<ValidatorChange> validator_change_by(const StateReader& state, TimeMs ledger_time,
-                                                   const OpenedEnvelope& envelope) {
-  const v1::Envelope& payload = envelope.envelope();
-  return validator_change_by(state, {payload.participant(), envelope.key(), {ledger_time, {}}, payload.chain_id()},
-                             payload.events(0));
-}
-
 std::optional<ValidatorChange> validator_change_by(const StateReader& state, DryRun run, const v1::Event& event) {
   const ledger::VotingSet before = ledger::voting_set(state);
   // Take the epoch from the state. The rules assert that the block's epoch matches the state's, and the epoch in a

@@ -1,4 +1,4 @@
-// Predicts whether an envelope would leave the network without a quorum. It dry-runs the envelope with the ledger's own
+// Predicts whether an event would leave the network without a quorum. It dry-runs the event with the ledger's own
 // rules, so it covers every event that changes the validator set. Thread-safe if the state reader is.
 #pragma once
 
@@ -9,8 +9,6 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/prepare/dry_run.h"
 #include "node/prepare/warnings/warnings.h"
-#include "proto/base/types.h"
-#include "proto/messages/envelope.h"
 #include "proto/state/state_reader.h"
 #include "proto/validators/validator_set.h"
 
@@ -25,11 +23,9 @@ struct ValidatorChange {
 /// if that participant is not a validator.
 ValidatorSet with_replaced_key(const ValidatorSet& validators, const Validator& replacement);
 
-/// Returns how the envelope would change the validator set. Returns nullopt if the set would stay the same or the
-/// ledger would reject the envelope. Registering a new node key only prepares a change, but is treated as if the key
+/// Returns how the event would change the validator set. Returns nullopt if the set would stay the same or the
+/// ledger would reject the event. Registering a new node key only prepares a change, but is treated as if the key
 /// were replaced at once. REQUIRES: the genesis state is applied.
-std::optional<ValidatorChange> validator_change_by(const StateReader& state, TimeMs ledger_time,
-                                                   const OpenedEnvelope& envelope);
 std::optional<ValidatorChange> validator_change_by(const StateReader& state, DryRun run, const v1::Event& event);
 
 /// Returns a warning if fewer than a quorum of the new validators would be online. `offline_now` has the codes of the
