@@ -129,7 +129,9 @@ CertificateAssessment assessment_of_concern(v1::PaperVerdict verdict, const v1::
 /// issued, certificates only on paper.
 CertificateAssessment assess_unknown_number(const StateReader& state, TimeMs now, std::string_view number) {
   RulesView rules(state, now);
-  const ledger::Context& context = rules.context();
+  ledger::Context& context = rules.context();
+  // Before the first block, the ledger has no time, so nobody would hold a prefix yet.
+  if (now.value == 0) context.now = TimeMs{context.network.began_ms()};
   if (!context.has(RulesFeature::kUnconnectedParticipants)) return make_assessment(v1::PAPER_VERDICT_NOT_ISSUED);
   const std::string code = ledger::prefix_holder(context, number);
   const auto exporter = context.transaction.find<v1::ParticipantRecord>(code);
