@@ -207,6 +207,10 @@ TEST_F(ImportOfRecordings, AnExpectationSwitchesNoComparisonOff) {
 }
 
 TEST_F(ImportOfRecordings, DatesAReceiptByTheOfficesDayAndRecognizesItLater) {
+  v1::NetworkRecord network;
+  ASSERT_TRUE(network.ParseFromString(ledger_.state.at("network")));
+  network.mutable_parameters()->set_issue_date_slack_days(1);
+  ledger_.state["network"] = network.SerializeAsString();
   const std::int32_t office_day = local_civil_day();
   ledger_.now = TimeMs{(office_day - 1) * kDayMs};
   export_from_botswana("BW-0000001", "IN");
