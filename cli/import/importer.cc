@@ -25,7 +25,8 @@ constexpr std::chrono::seconds kSigningTimeMax{5};
 /// Starts each line when its turn has come, and passes it between the planner and the sender until it ends.
 class LineScheduler {
  public:
-  LineScheduler(ImportContext& context, ImportFile& file, ResultCollector& results, const std::function<void(std::uint64_t)>& progress)
+  LineScheduler(ImportContext& context, ImportFile& file, ResultCollector& results,
+                const std::function<void(std::uint64_t)>& progress)
       : context_(context), file_(file), results_(results), progress_(progress) {
     context.ledger.on_fetched([this] { progress_(ended_); });
     context.set_upcoming([this](const std::string& id) { return order_.records_from(id, kUpcomingIdsMax); });
@@ -41,7 +42,8 @@ class LineScheduler {
       if (status) status = start_ready_lines();
       keep_first_error(sender_.send_queued());
       if (sender_.in_flight() == 0) continue;
-      for (SubmitResult& submitted : sender_.wait()) keep_first_error(continue_line(sender_.receive(std::move(submitted))));
+      for (SubmitResult& submitted : sender_.wait())
+        keep_first_error(continue_line(sender_.receive(std::move(submitted))));
     } while (sender_.in_flight() > 0 || (status && (order_.size() > 0 || unscheduled_ < file_.lines.size())));
     return status ? sender_.submit_follow_ups() : status;
   }
@@ -75,7 +77,8 @@ class LineScheduler {
       if (moves_clock(file_.lines[*next]) && sender_.in_flight() > 0) return {};
       const auto upcoming = [&](std::size_t offset) {
         const std::size_t index = *next + offset;
-        return index < file_.lines.size() && file_.lines[index].number <= options.last_line ? &file_.lines[index] : nullptr;
+        return index < file_.lines.size() && file_.lines[index].number <= options.last_line ? &file_.lines[index]
+                                                                                            : nullptr;
       };
       if (context_.confidential) context_.confidential->open_ahead(upcoming, options.default_actor);
       TRY(start_line(*next));
@@ -102,7 +105,8 @@ class LineScheduler {
     }
     order_.end(active.index);
     context_.journal.evict(active.line->number);
-    if (context_.confidential && !expects_refusal(*active.line)) context_.confidential->note_finished(*active.line->event);
+    if (context_.confidential && !expects_refusal(*active.line))
+      context_.confidential->note_finished(*active.line->event);
     results_.add(std::move(active), step);
     progress_(++ended_);
     return {};

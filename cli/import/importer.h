@@ -14,7 +14,7 @@ namespace kimberlite::cli {
 
 /// Imports the file, and calls `progress` with the number of finished lines, after each line and each request for
 /// records. Frees the events of finished lines in `file`, because a file may have a million lines.
-ImportReport import_lines(ImportContext context, ImportFile& file,
-                          const std::function<void(std::uint64_t)>& progress = [](std::uint64_t) {});
+ImportReport import_lines(
+    ImportContext context, ImportFile& file, const std::function<void(std::uint64_t)>& progress = [](std::uint64_t) {});
 
 }  // namespace kimberlite::cli

@@ -66,7 +66,8 @@ Result<std::optional<LineStep>> LinePlanner::begin(ActiveLine& active) {
   const Verdict* earlier = !is_recorded && known != nullptr && known->verdict ? &*known->verdict : nullptr;
   // An unexpected refusal is retried, because its cause may have been fixed.
   if (earlier != nullptr && (!earlier->refusal || expects_refusal(line))) return resume(active, *earlier);
-  auto signer = context_.signers.key_for(*line.event, {.party = party, .ledger_time = context_.now(), .is_of_batch = true});
+  auto signer =
+      context_.signers.key_for(*line.event, {.party = party, .ledger_time = context_.now(), .is_of_batch = true});
   TRY(check_no_pin_rejected());
   if (signer) {
     active.signer = *std::move(signer);
@@ -112,7 +113,8 @@ Result<LineStep> LinePlanner::next(ActiveLine& active) {
     return reviewer_.review(active, {ImportStep::kAttestation, active.signer, plan.attestation}, despite);
   }
   if (plan.step == Step::kRecord && !result.has_recorded)
-    return reviewer_.review(active, {ImportStep::kRecord, active.signer, *line.printed->event, line.printed->filled_fields.get()}, despite);
+    return reviewer_.review(
+        active, {ImportStep::kRecord, active.signer, *line.printed->event, line.printed->filled_fields.get()}, despite);
   TRY_ASSIGN(auto end, look_up(active));
   if (end) return *std::move(end);
   return reviewer_.review(active, std::move(own), despite);
@@ -133,7 +135,7 @@ void LinePlanner::forget_other_reading(const registers::ImportLine& line) {
   if (!envelope) return;
   const v1::Event& sent = envelope->events(0);
   const bool is_same = context_.confidential ? matches_line(issue_without_value(sent), issue_without_value(*line.event))
-                                     : matches_line(sent, *line.event);
+                                             : matches_line(sent, *line.event);
   if (!is_same) context_.journal.evict(line.number);
 }
 
@@ -166,9 +168,8 @@ Result<std::vector<std::string>> LinePlanner::decided_findings(const ActiveLine&
     return prepare::acknowledgement_behind_hold(view, active.result.party, *active.line->event);
   }));
   if (envelope_id.empty()) return despite;
-  if (!added_acknowledgements_) {
+  if (!added_acknowledgements_)
     TRY_ASSIGN(added_acknowledgements_, context_.journal.added_acknowledgements(context_.genesis.chain_id));
-  }
   if (added_acknowledgements_->contains(envelope_id)) despite.emplace_back("held");
   return despite;
 }
@@ -188,7 +189,8 @@ Result<RowPlan> LinePlanner::plan_for(ActiveLine& active, const std::vector<std:
 Result<std::optional<LineStep>> LinePlanner::look_up(ActiveLine& active) {
   LineResult& result = active.result;
   TRY_ASSIGN(const prepare::LineMatch match, context_.read(active, [&](const LedgerView& view) {
-    return result.resumed ? rows_.look_up_accepted(view, listed_event(active)) : rows_.look_up(view, listed_event(active));
+    return result.resumed ? rows_.look_up_accepted(view, listed_event(active))
+                          : rows_.look_up(view, listed_event(active));
   }));
   if (match.warning) result.advice.warnings.push_back(*match.warning);
   if (match.rejection) return left_out_by(*match.rejection);

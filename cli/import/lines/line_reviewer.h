@@ -1,5 +1,5 @@
-// Has prepare::Preparer review the events of lines, and returns what to sign or why a line is left out. All methods fail
-// with the errors of the nodes. Not thread-safe.
+// Has prepare::Preparer review the events of lines, and returns what to sign or why a line is left out. All methods
+// fail with the errors of the nodes. Not thread-safe.
 #pragma once
 
 #include <map>
@@ -21,14 +21,16 @@ class LineReviewer {
   /// Completes `stated`, adds the advice to the line's result, and applies the guards that `despite` does not name.
   /// The trader's acknowledgement precedes a receipt if the receipt policy requires that.
   Result<LineStep> review(ActiveLine& active, Submission stated, std::span<const std::string> despite);
-  /// Returns the completed event if the rules are predicted to refuse it. No guard then needs to keep it from the nodes.
+  /// Returns the completed event if the rules are predicted to refuse it. No guard then needs to keep it from the
+  /// nodes.
   Result<std::optional<Submission>> complete_if_refused(const ActiveLine& active, Submission stated);
   /// Takes note of the verdict on the line's first pending event. Names what blocks the event in a refusal.
   Result<void> note_verdict(const ActiveLine& active, Verdict& verdict);
 
  private:
   /// Moves the completed event into `stated`.
-  Result<prepare::Review> prepare_event(const ActiveLine& active, Submission& stated, std::span<const std::string> despite);
+  Result<prepare::Review> prepare_event(const ActiveLine& active, Submission& stated,
+                                        std::span<const std::string> despite);
   Result<bool> needs_acknowledgement(const Submission& own);
   Result<Submissions> with_acknowledgement(const registers::ImportLine& line, Submission own);
   /// Returns the refusal that the rules would give the last event, or nullopt.

@@ -32,7 +32,8 @@ Result<std::optional<LineSender::Answered>> LineSender::queue(ActiveLine active)
   const auto earlier = known == nullptr ? std::nullopt : known->payload();
   if (!earlier) return sign_and_queue(std::move(active));
   // An amendment since the earlier run has dropped its attestation, and its allocated lots may have a stop by now.
-  const bool can_be_outdated = next.step == ImportStep::kAttestation || prepare::asks_for_allocation(*active.line->event);
+  const bool can_be_outdated =
+      next.step == ImportStep::kAttestation || prepare::asks_for_allocation(*active.line->event);
   if (can_be_outdated && earlier->events(0).SerializeAsString() != next.event.SerializeAsString())
     return sign_and_queue(std::move(active), sha256(known->envelope).hex());
   if (known->verdict && !known->verdict->refusal) return Answered{std::move(active), *known->verdict};
@@ -54,9 +55,11 @@ Result<std::optional<LineSender::Answered>> LineSender::sign_and_queue(ActiveLin
     }
     hidden = *std::move(encrypted);
     if (next.event.has_certificate_replace() && !hidden->dropped_field.empty()) active.result.is_price_unchecked = true;
-    if (concerns_review_text(next.event) && !concerns_review_text(hidden->event)) ++context_.report.confidential->hidden_texts;
+    if (concerns_review_text(next.event) && !concerns_review_text(hidden->event))
+      ++context_.report.confidential->hidden_texts;
   }
-  SignedBytes envelope = sign(next.signer, hidden ? hidden->event : next.event, nonce_for(line, std::string(step_name(next.step)) + replaced));
+  SignedBytes envelope = sign(next.signer, hidden ? hidden->event : next.event,
+                              nonce_for(line, std::string(step_name(next.step)) + replaced));
   TRY(context_.journal.record_envelope(line, next.step, envelope.bytes, hidden ? hidden->seed : ""));
   enqueue(std::move(envelope), std::move(active), Attempt::kFirst);
   return std::nullopt;
@@ -98,7 +101,8 @@ Result<std::optional<LineSender::Answered>> LineSender::receive(SubmitResult sub
   auto [active, attempt] = std::move(in_flight_.extract(submitted.id).mapped());
   TRY_ASSIGN(Verdict verdict, std::move(submitted.verdict));
   // Nodes remember refusals by envelope id, so only a new envelope is validated against the current state.
-  if (verdict.refusal && attempt == Attempt::kRefusedBefore) return sign_and_queue(std::move(active), submitted.id.hex());
+  if (verdict.refusal && attempt == Attempt::kRefusedBefore)
+    return sign_and_queue(std::move(active), submitted.id.hex());
   const bool has_expired = verdict.refusal && verdict.refusal->reason == reason_name(Reason::ENVELOPE_EXPIRED);
   if (has_expired && attempt == Attempt::kSignedBefore) return sign_and_queue(std::move(active));
   TRY(context_.journal.record_verdict(active.line->number, active.pending.front().step, verdict));

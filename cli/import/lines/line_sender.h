@@ -54,7 +54,7 @@ class LineSender {
 
   ImportContext& context_;
   const Digest nonce_seed_;
-  std::vector<std::pair<SignedBytes, std::string>> queued_;  ///< each with its party
+  std::vector<std::pair<SignedBytes, std::string>> queued_;     ///< each with its party
   std::map<Digest, std::pair<ActiveLine, Attempt>> in_flight_;  ///< by envelope id, including the queued ones
   std::uint64_t paced_lines_ = 0;
 };
