@@ -247,8 +247,8 @@ class RequestCompleter {
     const CorrectionReader corrections{ledger_.stored, ledger_.revealed, now_};
     const bool reviews = request_.dry_run_key && involves_correction(review.event) &&
                          facts::is_in_force(ledger_.stored, RulesFeature::kCorrections);
-    // A register leaves a stopped row out, so later rows must not see its effects.
-    const bool is_left_out = one.row && !review.advice.stops.empty();
+    // A register or a batch leaves a stopped event out, so later ones must not see its effects.
+    const bool is_left_out = (one.row || request_.is_batch) && !review.advice.stops.empty();
     Result<void> outcome;
     if (review.refusal)
       outcome = std::unexpected(*review.refusal);

@@ -89,7 +89,7 @@ def batch_stop(name, history, event, finding):
 
 CASES = [
     Case("an ordinary receipt", shipped("BW-0000001"), receipt("BW-0000001"), fields={"usd": "48250.00", "parcels": 1}),
-    Case("a short number", [], receipt("BW-000001"), fields={"number": "BW-0000001"}),
+    Case("a number of the ledger that has lost a digit", [], receipt("BW-000001"), "", REFUSED, REFUSED),
     Case("a paper's short number", [paper("NA-0004911")], receipt("NA-004911"), fields={"number": "NA-0004911-IN"}),
     Case("a new short number", [], export("IN-000123"), fields={"number": "IN-0000123", "body": "IN-OFFICE"}),
     Case("a country's name", [], export(importer="Namibia"), fields={"importer": "NA"}),
@@ -244,9 +244,20 @@ def faults_of(case, console):
             yield "the officer's decision does not lift the stop"
 
 
+def faults_after_stop(console):
+    """Held goods stay out of a batch, so a later event of it cannot re-export them."""
+    reexport = export(basis="reexport", origin="BW", sources=[{"number": "BW-0000003", "carats": "10.00"}])
+    for is_batch in False, True:
+        body = console.completion(receipt("BW-0000003"), reexport) | {"batch": is_batch}
+        entry = console.call("/v1/complete", body, url=NODE)[1]["events"][1]
+        if ("refusal" in entry) != is_batch:
+            yield f"a re-export of held goods, with batch = {is_batch}: {entry}"
+
+
 status, report = run("import", list_of(*(event for case in CASES for event in case.history)))
 assert status == 0, report
 with contextlib.ExitStack() as stack:
     console = Console(stack, kimberlite, home, "IN-OFFICE")
     faults = [f"{case.name}: {fault}" for case in CASES for fault in faults_of(case, console)]
+    faults += faults_after_stop(console)
 sys.exit("\n".join(faults) or None)
