@@ -229,8 +229,9 @@ ImportReport run_import(const Context& context, const ImportArguments& arguments
     options.ask = [&](const LineResult& row, const prepare::EventWarning& warning) {
       const bool is_asked_once = warning.name == prepare::kOwnProduction;
       if (is_asked_once && takes_imports) return *takes_imports;
-      context.err << "warning: before sending line " << row.line << " (" << printable(row.subject)
-                  << "): " << printable(warning.text) << '\n';
+      context.err << "warning: before sending line " << row.line
+                  << (row.subject.empty() ? "" : " (" + printable(row.subject) + ")") << ": " << printable(warning.text)
+                  << '\n';
       const bool sends =
           context.options.json || arguments.file == kStandardInput || !can_ask(context) || confirm_sending(context);
       if (is_asked_once) takes_imports = sends;

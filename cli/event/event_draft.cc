@@ -155,7 +155,14 @@ Result<EventDraft> draft_of_verb(EventSession& session, const EventVerb& verb) {
   if (proposes && arguments.party.empty() && !is_about_certificate(verb))
     return fail(Reason::BAD_REQUEST, "--as", "a motion needs a proposer", "Name the proposing participant with --as.");
 
-  TRY(session.connect());
+  if (const Result<void> connected = session.connect(); !connected) {
+    // A missing --as is a usage error even without a node, unless the ledger would have named the party.
+    const v1::EventOption& option = *verb.event->option;
+    if (option.signed_by() == v1::EventOption::OWN_KEY ||
+        (option.on() != "certificate/{number}" && option.signed_by() != v1::EventOption::CHAIR))
+      TRY(party_of_verb(session, *verb.event));
+    return std::unexpected(connected.error());
+  }
   TRY_ASSIGN(const CertificateSigner signer, party_of_verb(session, *verb.event));
   arguments.first = signer.id;
   if (session.status && has_offer) TRY(check_offer_address_is_free(arguments, RemoteState(session.records(""))));
