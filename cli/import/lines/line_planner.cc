@@ -168,8 +168,10 @@ Result<std::vector<std::string>> LinePlanner::decided_findings(const ActiveLine&
     return prepare::acknowledgement_behind_hold(view, active.result.party, *active.line->event);
   }));
   if (envelope_id.empty()) return despite;
-  if (!added_acknowledgements_)
-    TRY_ASSIGN(added_acknowledgements_, context_.journal.added_acknowledgements(context_.genesis.chain_id));
+  if (!added_acknowledgements_) {
+    TRY_ASSIGN(auto ids, context_.journal.added_acknowledgements(context_.genesis.chain_id));
+    added_acknowledgements_ = std::move(ids);
+  }
   if (added_acknowledgements_->contains(envelope_id)) despite.emplace_back("held");
   return despite;
 }
