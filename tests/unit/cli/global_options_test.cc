@@ -98,6 +98,12 @@ TEST_F(GlobalOptionsTest, JsonNamesTheErrorAndChangesNothingElse) {
   EXPECT_EQ(json_of("evidence").at("exit_code"), 3);
 }
 
+TEST_F(GlobalOptionsTest, AnUnclearPartyIsAUsageErrorEvenWithoutANode) {
+  const std::string details = " --importer IN --basis production --carats 1 --usd 1 --parcels 1 --hs 710231";
+  EXPECT_EQ(run_line("issue ZZ-0000001" + details), ExitCode::kUsage) << err_.str();
+  EXPECT_EQ(run_line("issue ZZ-0000001 --as BW" + details), ExitCode::kUnreachable) << err_.str();
+}
+
 TEST_F(GlobalOptionsTest, EitherAddressSelectsOnlyThatNode) {
   GlobalOptions options;
   options.home = home_;

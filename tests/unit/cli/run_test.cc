@@ -301,7 +301,10 @@ TEST(Run, EvidenceFailsIfNoNodeResponds) {
     if (json) arguments.emplace_back("--json");
     const Outcome outcome = run_with(arguments);
     EXPECT_EQ(outcome.code, ExitCode::kUnreachable);
-    EXPECT_EQ(outcome.out, "");
+    if (json)
+      EXPECT_THAT(outcome.out, StartsWith(R"({"outcome":"error","exit_code":3,)"));
+    else
+      EXPECT_EQ(outcome.out, "");
   }
 }
 

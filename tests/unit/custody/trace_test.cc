@@ -116,7 +116,8 @@ TEST_F(TraceTest, APrintedNumberNamesItsOnlyRecordInUse) {
   mix();
   const Lines columns{"number", "printed_number", "presented_twice"};
   EXPECT_EQ(lines("trace?number=AO-0000123", columns).front(), "AO-0000123-EC|AO-0000123|0");
-  for (const std::string other : {"AO", "AO-000012", "AO-0000123-", "AO-0000123-E", ""})
+  EXPECT_EQ(lines("trace?number=AO-0000123-", columns).front(), "AO-0000123-EC|AO-0000123|0") << "as in a check";
+  for (const std::string other : {"AO", "AO-000012", "AO-0000123-E", ""})
     EXPECT_THAT(lines("trace?number=" + other, columns), ElementsAre(StartsWith("NOT_FOUND"))) << other;
 
   by("AE", record_printed(world_, "AO-0000123", "AE"));
