@@ -304,6 +304,23 @@ void mark_false_seed(facts::CertificateAssessment& assessment) {
   assessment.text = "The QR code does not open the signed value.";
 }
 
+/// Returns the error for a code for which neither the ledger nor the genesis document vouches.
+std::unexpected<Error> unlisted_key_error(bool is_answered, const std::string& issuer) {
+  if (is_answered)
+    return fail(Reason::PROOF_INVALID, "CODE",
+                "the ledger has not accepted the signed event, and the genesis document does not list its key",
+                "Do not trust the printed certificate." + (issuer.empty() ? "" : " " + issuer + "."));
+  return fail(Reason::UNAVAILABLE, "CODE",
+              "the genesis document does not list the key that signed this code, and no node confirmed the code",
+              "Check it again when a node responds.");
+}
+
+const char* heading_of_signed_values(bool is_receipt, bool is_outdated) {
+  if (is_receipt) return "\nThe office signed these values when it confirmed the import:\n\n";
+  return is_outdated ? "\nThe code has these signed values, which are NOT the current ones:\n\n"
+                     : "\nThe printed certificate must show these signed values:\n\n";
+}
+
 CommandResult check_printed_code(const Context& context, const std::vector<std::string>& parts) {
   TRY_ASSIGN(const auto genesis, as_usage_error(load_home_genesis(context.options)));
   if (parts.size() == kReceiptCodeParts && parts[1].empty()) return check_unsigned_receipt(context, parts);
@@ -317,14 +334,7 @@ CommandResult check_printed_code(const Context& context, const std::vector<std::
   const bool is_missing = is_answered && !on_ledger;
   const std::string office = founding_office(code, genesis);
   const std::string issuer = report ? describe_issuer_contact(report->assessment) : "";
-  if (is_missing && office.empty())
-    return fail(Reason::PROOF_INVALID, "CODE",
-                "the ledger has not accepted the signed event, and the genesis document does not list its key",
-                "Do not trust the printed certificate." + (issuer.empty() ? "" : " " + issuer + "."));
-  if (!is_answered && office.empty())
-    return fail(Reason::UNAVAILABLE, "CODE",
-                "the genesis document does not list the key that signed this code, and no node confirmed the code",
-                "Check it again when a node responds.");
+  if (!on_ledger && office.empty()) return unlisted_key_error(is_answered, issuer);
   json::object fields = signed_fields(code, genesis);
   const bool lacks_value = fields.contains("usd") && fields.at("usd").is_null();
   const bool has_false_seed = lacks_value && !code.seed.empty();
@@ -367,12 +377,7 @@ CommandResult check_printed_code(const Context& context, const std::vector<std::
                   << code.number << "`\n";
     if (lacks_value)
       fields["usd"] = has_false_seed ? "DOES NOT OPEN" : describe_missing_seed(context, code, genesis, report);
-    if (is_receipt)
-      context.out << "\nThe office signed these values when it confirmed the import:\n\n";
-    else if (is_proposal || was_corrected)
-      context.out << "\nThe code has these signed values, which are NOT the current ones:\n\n";
-    else
-      context.out << "\nThe printed certificate must show these signed values:\n\n";
+    context.out << heading_of_signed_values(is_receipt, is_proposal || was_corrected);
     if (!is_receipt) fields = only_printed_fields(fields);
     // A genuine print can have either value of a detail that changed without a new revision.
     if (on_ledger && !is_receipt)

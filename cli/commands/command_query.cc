@@ -222,6 +222,56 @@ void add_all_notes(const std::vector<std::string>& notes, const Assessment& asse
   if (!all_notes.empty()) response["notes"] = std::move(all_notes);
 }
 
+/// Prints a record that exists. For a certificate, `records` has all records with its number.
+CommandResult show_record(const Context& context, const ClientConfig& config, const std::string& key,
+                          const v1::GetStateResponse& value, const Assessment& assessment,
+                          const std::vector<v1::CertificateRecord>& records, ValueDisplay& values) {
+  TRY_ASSIGN(const auto message, parse_state_value(key, value.value()));
+  values.reveal(*message);
+  const auto behind = records_behind_motion(key, [&](const std::string& other) {
+    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(other); });
+  });
+  TRY(behind);
+  const std::vector<std::string> notes = fetch_record_notes(context, config, key, value.value());
+  const auto lot_concerns = fetch_lot_concerns(context, config, key);
+  TRY_ASSIGN(const auto corrections, fetch_corrections(context, config, key, *message));
+  if (context.options.json) {
+    json::object response{{"key", key}, {"height", value.height()}};
+    values.add_record(*message, response);
+    if (corrections) response["corrections"] = prepare::corrections_to_json(*corrections);
+    json::object referenced;
+    for (const ReferencedRecord& other : *behind) referenced[other.key] = record_to_json(*other.record);
+    if (!referenced.empty()) response["referenced"] = std::move(referenced);
+    if (assessment) response["paper"] = to_json(*assessment);
+    add_vouching_and_origins(*message, response);
+    if (records.size() > 1) response["records"] = records_to_json(records, values);
+    if (lot_concerns) facts::add_to_json(*lot_concerns, response);
+    add_all_notes(notes, assessment, response);
+    context.out << response << '\n';
+  } else if (corrections && message->GetDescriptor() == v1::CorrectionRecord::descriptor()) {
+    print_corrections(context.out, *corrections);
+  } else {
+    if (assessment) print_verdict(context.out, *assessment);
+    if (lot_concerns) print_concerns(context.out, *lot_concerns);
+    const bool has_voucher = print_vouching(context.out, *message);
+    for (const std::string& note : notes) context.out << "NOTE: " << printable(note) << '\n';
+    if (has_voucher) context.out << '\n';
+    json::object fields = with_correction_fields(*message, values.fields(*message));
+    if (!notes.empty() || fields.contains("revoked")) fields.stable_erase("awaits_approval");  // The key has ended.
+    record_fields(fields).print(context.out);
+    print_history(context.out, fields, assessment ? assessment->concerns : facts::Concerns());
+    if (corrections) print_corrections(context.out, *corrections);
+    print_unchecked_totals(context, key);
+    if (records.size() > 1) {
+      context.out << "\nAll records with this number:\n\n";
+      print_records_of_number(context.out, records);
+    }
+    if (!behind->empty()) context.out << '\n';
+    for (const ReferencedRecord& other : *behind) print_referenced_record(other, context.out);
+  }
+  return ExitCode::kOk;
+}
+
 CommandResult show(const Context& context, const std::string& typed) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   TRY_ASSIGN(auto values, as_usage_error(ValueDisplay::create(context.options, config)));
@@ -261,50 +311,7 @@ CommandResult show(const Context& context, const std::string& typed) {
   if (*key != typed_key) value = fetch();
   TRY(value);
   if (!value->found()) return context.report(missing_record_error(context, config, *key, value->height(), assessment));
-  TRY_ASSIGN(const auto message, parse_state_value(*key, value->value()));
-  values.reveal(*message);
-  const auto behind = records_behind_motion(*key, [&](const std::string& other) {
-    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(other); });
-  });
-  TRY(behind);
-  const std::vector<std::string> notes = fetch_record_notes(context, config, *key, value->value());
-  const auto lot_concerns = fetch_lot_concerns(context, config, *key);
-  TRY_ASSIGN(const auto corrections, fetch_corrections(context, config, *key, *message));
-  if (context.options.json) {
-    json::object response{{"key", *key}, {"height", value->height()}};
-    values.add_record(*message, response);
-    if (corrections) response["corrections"] = prepare::corrections_to_json(*corrections);
-    json::object referenced;
-    for (const ReferencedRecord& other : *behind) referenced[other.key] = record_to_json(*other.record);
-    if (!referenced.empty()) response["referenced"] = std::move(referenced);
-    if (assessment) response["paper"] = to_json(*assessment);
-    add_vouching_and_origins(*message, response);
-    if (records.size() > 1) response["records"] = records_to_json(records, values);
-    if (lot_concerns) facts::add_to_json(*lot_concerns, response);
-    add_all_notes(notes, assessment, response);
-    context.out << response << '\n';
-  } else if (corrections && message->GetDescriptor() == v1::CorrectionRecord::descriptor()) {
-    print_corrections(context.out, *corrections);
-  } else {
-    if (assessment) print_verdict(context.out, *assessment);
-    if (lot_concerns) print_concerns(context.out, *lot_concerns);
-    const bool has_voucher = print_vouching(context.out, *message);
-    for (const std::string& note : notes) context.out << "NOTE: " << printable(note) << '\n';
-    if (has_voucher) context.out << '\n';
-    json::object fields = with_correction_fields(*message, values.fields(*message));
-    if (!notes.empty() || fields.contains("revoked")) fields.stable_erase("awaits_approval");  // The key has ended.
-    record_fields(fields).print(context.out);
-    print_history(context.out, fields, assessment ? assessment->concerns : facts::Concerns());
-    if (corrections) print_corrections(context.out, *corrections);
-    print_unchecked_totals(context, *key);
-    if (records.size() > 1) {
-      context.out << "\nAll records with this number:\n\n";
-      print_records_of_number(context.out, records);
-    }
-    if (!behind->empty()) context.out << '\n';
-    for (const ReferencedRecord& other : *behind) print_referenced_record(other, context.out);
-  }
-  return ExitCode::kOk;
+  return show_record(context, config, *key, *value, assessment, records, values);
 }
 
 /// Returns the certificate states as they appear in JSON records, such as "shipped".
@@ -375,6 +382,17 @@ void keep_column_if_filled(std::string header, std::vector<std::string>& headers
   for (auto& row : rows) row.erase(row.begin() + static_cast<std::ptrdiff_t>(column));
 }
 
+void print_listed_rows(const Context& context, const RecordList& wanted, std::vector<std::vector<std::string>> rows) {
+  std::vector<std::string> headers;
+  for (const RecordColumn& column : wanted.columns) headers.push_back(column.header);
+  keep_column_if_filled("remarks", headers, rows);
+  keep_column_if_filled("concerns", headers, rows);
+  Table table(std::move(headers));
+  std::ranges::sort(rows);  // Key order is unhelpful for records that are keyed by a hex string.
+  for (auto& row : rows) table.add(std::move(row));
+  table.print(context.out);
+}
+
 CommandResult list(const Context& context, const ListOptions& options) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   const RecordList& wanted = list_named(options.kind);
@@ -385,8 +403,6 @@ CommandResult list(const Context& context, const ListOptions& options) {
   }
   for (const std::string* code : {&options.exporter, &options.importer}) TRY(check_participant(context, config, *code));
   TRY_ASSIGN(auto values, as_usage_error(ValueDisplay::create(context.options, config)));
-  std::vector<std::string> headers;
-  for (const RecordColumn& column : wanted.columns) headers.push_back(column.header);
   const bool is_assessed = options.kind == kCertificateList || wanted.kind->type == v1::LotRecord::descriptor();
   ListedRecords records(context);
   std::uint64_t shown = 0;
@@ -431,14 +447,8 @@ CommandResult list(const Context& context, const ListOptions& options) {
     return context.report(listed.error(), shown > 0 ? ExitCode::kPartlyDone : exit_code_of(listed.error().reason));
   warn_if_stale(context, node_stale_reason(context, config));
   if (!context.options.json) {
-    auto& rows = records.rows;
-    keep_column_if_filled("remarks", headers, rows);
-    keep_column_if_filled("concerns", headers, rows);
-    Table table(std::move(headers));
-    std::ranges::sort(rows);  // Key order is unhelpful for records that are keyed by a hex string.
-    const std::uint64_t entries = rows.size();
-    for (auto& row : rows) table.add(std::move(row));
-    table.print(context.out);
+    const std::uint64_t entries = records.rows.size();
+    print_listed_rows(context, wanted, std::move(records.rows));
     const bool cut = options.limit != 0 && shown == options.limit;
     if (wanted.kind->key_suffix.empty()) shown = entries;  // This kind has only one record, so count its rows instead.
     context.out << '\n'

@@ -6,6 +6,7 @@
 
 #include "cli/event/event_arguments.h"
 #include "cli/network/founding.h"
+#include "cli/nodes/remote_state.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {

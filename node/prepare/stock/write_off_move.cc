@@ -212,9 +212,10 @@ class MovePlanner {
     WriteOffMove move;
     const auto add = [&](const v1::Event& event) {
       auto changes = try_event(move.changes, event);
-      if (changes) move.changes = *std::move(changes);
+      if (!changes) return false;
+      move.changes = *std::move(changes);
       move.events.push_back(event);
-      return changes.has_value();
+      return true;
     };
     for (auto& [id, one] : blockers_) {
       if (one.moved == 0) continue;
