@@ -32,7 +32,7 @@ LaterDraws::LaterDraws(const StateReader& state, std::int32_t day, const std::se
   }
 }
 
-std::int64_t LaterDraws::room_for(std::int32_t receipt_day, const ledger::OriginSet& origins) const {
+std::int64_t LaterDraws::weight_allowed_from(std::int32_t receipt_day, const ledger::OriginSet& origins) const {
   // Drawn carats were in stock from their receipt until their entry. Those of another late entry were owed instead.
   std::map<std::int32_t, std::int64_t> changes{{day_, 0}};
   for (const Draw& draw : draws_) {
@@ -41,13 +41,13 @@ std::int64_t LaterDraws::room_for(std::int32_t receipt_day, const ledger::Origin
     changes[draw.receipt_day] += draw.weight;
     changes[draw.entry_day] -= draw.weight;
   }
-  std::int64_t room = std::numeric_limits<std::int64_t>::max();
+  std::int64_t allowed = std::numeric_limits<std::int64_t>::max();
   std::int64_t stock = 0;
   for (const auto& [day, change] : changes) {
     stock += change;
-    if (day < receipt_day) room = std::min(room, stock);
+    if (day < receipt_day) allowed = std::min(allowed, stock);
   }
-  return std::max<std::int64_t>(room, 0);
+  return std::max<std::int64_t>(allowed, 0);
 }
 
 std::string LaterDraws::example() const {

@@ -24,7 +24,7 @@ class LaterDraws {
 
   /// Returns how much the entry can take from a lot of `receipt_day`, so that the stock was negative on no day in
   /// between. It counts only the entries that could have taken a lot with these `origins`.
-  [[nodiscard]] std::int64_t room_for(std::int32_t receipt_day, const ledger::OriginSet& origins = {}) const;
+  [[nodiscard]] std::int64_t weight_allowed_from(std::int32_t receipt_day, const ledger::OriginSet& origins = {}) const;
   void take(std::int32_t receipt_day, std::int64_t weight) { draws_.push_back({{}, receipt_day, day_, weight, {}}); }
   /// Returns the id of a later entry that took stock which existed on the late entry's date, or "".
   [[nodiscard]] std::string example() const;

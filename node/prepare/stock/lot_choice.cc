@@ -152,10 +152,12 @@ class LotChoice {
       TRY(candidates_.for_each(search_, [&](const facts::StockLot& candidate) {
         const std::int32_t day = candidate.day.value_or(0);
         if (day <= demand_.day || seen_.contains(candidate.id)) return true;
-        if (missing() == 0 || draws.room_for(day) == 0 || taken_weights_.size() == kRepeatedMax) return false;
+        if (missing() == 0 || draws.weight_allowed_from(day) == 0 || taken_weights_.size() == kRepeatedMax)
+          return false;
         if (auto found = assess(candidate); found && fits(found->lot)) {
-          const std::int64_t room = draws.room_for(day, is_by_origin ? found->lot.origins : ledger::OriginSet());
-          if (const std::int64_t weight = std::min({usable_in(*found), room, missing()}); weight > 0) {
+          const std::int64_t allowed =
+              draws.weight_allowed_from(day, is_by_origin ? found->lot.origins : ledger::OriginSet());
+          if (const std::int64_t weight = std::min({usable_in(*found), allowed, missing()}); weight > 0) {
             draws.take(day, weight);
             taken_later_[day] += weight;
             reserved_[candidate.id] += weight;
