@@ -127,8 +127,8 @@ Review Preparer::review_after(const WriteOffMove& move, const LedgerView& ledger
 void Preparer::allocate(const LedgerView& ledger, const Intention& intention, Review& result) {
   if (!intention.may_allocate || !asks_for_allocation(result.event)) return;
   boost::json::object before = event_to_json(result.event);
-  result.allocation =
-      allocator_.allocate(ledger.visible, {intention.office.party, ledger.now}, result.event, intention.further_lots);
+  result.allocation = allocator_.allocate(ledger.visible, {intention.office.party, ledger.now}, result.event,
+                                          intention.further_lots, intention.office.day);
   for (const auto& [name, value] : event_to_json(result.event))
     if (before[name] != value) result.filled[name] = value;
   if (!result.allocation) return;

@@ -7,6 +7,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/stock.pb.h"
 #include "node/facts/rules_view.h"
+#include "node/facts/stock_lot.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/transaction.h"
@@ -121,12 +122,13 @@ bool asks_for_allocation(const v1::Event& event) {
 }
 
 std::optional<Allocation> Allocator::allocate(const StateReader& state, const SigningParty& signer, v1::Event& event,
-                                              std::size_t further_lots) {
+                                              std::size_t further_lots, std::optional<std::int32_t> today) {
   if (!asks_for_allocation(event) || !is_participant_code(signer.party) ||
       !facts::is_in_force(state, RulesFeature::kCorrections))
     return std::nullopt;
   EventAllocation allocation{state, signer, candidates_, demand_of(state, event)};
   allocation.demand.further_lots = further_lots;
+  allocation.demand.is_today = allocation.demand.day == today && !facts::is_after_local_day(signer.ledger_time, *today);
   if (event.has_certificate_issue()) return allocation.of(*event.mutable_certificate_issue());
   const auto allocate_packed = [&](auto message) {
     event.other().UnpackTo(&message);

@@ -45,13 +45,14 @@ class Allocator {
 
   /// Gives a completed event its sources, unless the result has a refusal. A certificate that declares no origin also
   /// gets those of the lots, and an unknown one. It counts up to `further_lots` more lots as matching stock.
+  /// `today` is the office's date, in days since 1970-01-01.
   ///
   /// Returns nullopt if the event asks for nothing, or if the rules refuse it whatever its sources. An event whose
   /// number or id is on the ledger then gets the sources of that entry, so that it is recognized as a repeat.
   /// REQUIRES: `state` has the effects of all earlier events, and only records that the user may read. It needs no
   /// prices.
   std::optional<Allocation> allocate(const StateReader& state, const SigningParty& signer, v1::Event& event,
-                                     std::size_t further_lots = 0);
+                                     std::size_t further_lots = 0, std::optional<std::int32_t> today = {});
   StockCandidates& candidates() { return candidates_; }
 
  private:

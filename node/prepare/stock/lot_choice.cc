@@ -55,6 +55,9 @@ class LotChoice {
  private:
   [[nodiscard]] std::int64_t missing() const { return demand_.weight - result_.taken; }
   [[nodiscard]] bool is_dated_back() const { return demand_.corrected && demand_.day < demand_.corrected->issue_day(); }
+  [[nodiscard]] bool arrived_later(const facts::StockLot& lot) const {
+    return !demand_.is_today && lot.day > demand_.day;
+  }
   [[nodiscard]] bool is_partly_counted() const { return has_ended_early_ || search_.remaining_min > 0; }
 
   /// Declared stock can include a country's own stones, and an undeclared re-export says by its basis that it has none.
@@ -183,7 +186,7 @@ class LotChoice {
 
   /// Returns false if no later candidate is needed.
   bool consider(const facts::StockLot& candidate) {
-    has_later_lots_ = candidate.day > demand_.day;
+    has_later_lots_ = arrived_later(candidate);
     if (has_later_lots_) return false;
     const auto is_skipped = [&](const std::string& origin) { return search_.skipped_origins.contains(origin); };
     if (!fits(candidate) || std::ranges::any_of(candidate.origins.known, is_skipped) ||
@@ -196,7 +199,7 @@ class LotChoice {
       return false;
     }
     auto found = assess(candidate);
-    if (!found || found->lot.remaining <= 0 || found->lot.day > demand_.day || !fits(found->lot)) return true;
+    if (!found || found->lot.remaining <= 0 || arrived_later(found->lot) || !fits(found->lot)) return true;
     const std::int64_t usable = usable_in(*found);
     result_.excluded += found->lot.remaining - usable;
     const std::int64_t in_time = usable > 0 ? std::min(usable, found->lot.remaining - added_later(found->lot)) : 0;

@@ -33,6 +33,9 @@ struct StockDemand {
   /// The part of `reserved` that other late entries take from later lots, by date of receipt.
   std::map<std::int32_t, std::int64_t> taken_later = {};
   std::size_t further_lots = 0;  ///< As in Allocator::allocate().
+  /// True if `day` is the office's current day. Every lot has then arrived, even one that was dated in another time
+  /// zone.
+  bool is_today = false;
 };
 
 /// REQUIRES: the weight, the trader and the origins are well-formed.

@@ -81,7 +81,7 @@ class Allocating : public testing::Test {
     };
     json::object body{{"key", signer.public_key().hex()},
                       {"try", true},
-                      {"day", format_date(world_.today())},
+                      {"day", format_date(world_.today() - days_behind_utc_)},
                       {"events", json::array(events.begin(), events.end())}};
     if (are_rows_) body["rows"] = json::array(events.size(), json::object());
     return complete_events(context, parse_completion_request(json::serialize(body)).value())
@@ -143,8 +143,21 @@ class Allocating : public testing::Test {
   World& world_ = ledger_.world;
   std::string party_ = "IN";
   std::uint64_t lag_ = 0;
+  int days_behind_utc_ = 0;
   bool are_rows_ = false;
 };
+
+TEST_F(Allocating, AnEntryOfTodayTakesGoodsThatWereDatedInAnotherTimeZone) {
+  receive("BW-0000001", 10);
+  const json::object event = write_off(4, {{"date", format_date(world_.today() - 1)}});
+  EXPECT_EQ(outcome(entry(event)), "SOURCE_OVERDRAWN");
+  days_behind_utc_ = 1;
+  EXPECT_EQ(outcome(entry(event)), "BW-0000001:4.00");
+  // No time zone is two days behind, so this computer's clock is wrong.
+  ledger_.advance_days(1);
+  days_behind_utc_ = 2;
+  EXPECT_EQ(outcome(entry(event)), "SOURCE_OVERDRAWN");
+}
 
 TEST_F(Allocating, TakesTheTradersOldestMatchingLotsFirst) {
   receive("BW-0000009", 10, "02");
