@@ -149,7 +149,7 @@ class Allocating : public testing::Test {
 
 TEST_F(Allocating, AnEntryOfTodayTakesGoodsThatWereDatedInAnotherTimeZone) {
   receive("BW-0000001", 10);
-  const json::object event = write_off(4, {{"date", format_date(world_.today() - 1)}});
+  const json::object event = write_off(4, {{"write_off_date", format_date(world_.today() - 1)}});
   EXPECT_EQ(outcome(entry(event)), "SOURCE_OVERDRAWN");
   days_behind_utc_ = 1;
   EXPECT_EQ(outcome(entry(event)), "BW-0000001:4.00");
