@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <absl/strings/str_join.h>
+#include <deque>
 
 #include "cli/terminal/table.h"
 #include "node/prepare/consequences.h"
@@ -71,11 +72,11 @@ void print_failed_lines(const std::vector<LineResult>& failed, bool with_expecta
 
 /// Prints a table of the lines for which `texts_of` returns any text. Prints nothing if there are none.
 template <typename TextsOf>
-void print_line_texts(const std::vector<LineResult>& lines, std::string_view title, const std::string& column,
+void print_line_texts(const std::deque<AdvisedLine>& lines, std::string_view title, const std::string& column,
                       const TextsOf& texts_of, std::ostream& out) {
   Table table({">line", "event", "number", column});
   std::size_t count = 0;
-  for (const LineResult& result : lines) {
+  for (const AdvisedLine& result : lines) {
     const std::vector<std::string> texts = texts_of(result);
     if (!texts.empty() && ++count <= kLinesShown)
       table.add({std::to_string(result.line), result.action, result.subject, absl::StrJoin(texts, " ")});
@@ -87,10 +88,10 @@ void print_line_texts(const std::vector<LineResult>& lines, std::string_view tit
 }
 
 /// Returns the line's notes, or else its checks and stops. The stops that kept the line out are in its message.
-std::vector<std::string> concern_texts(const LineResult& result, bool wants_notes) {
-  const std::vector<std::string> stops = prepare::describe_stops(result.advice);
+std::vector<std::string> concern_texts(const AdvisedLine& result, bool wants_notes) {
+  const std::vector<std::string> stops = prepare::describe_stops(result.advice());
   facts::Concerns selected;
-  for (const facts::Concern& concern : result.advice.concerns.list) {
+  for (const facts::Concern& concern : result.concerns) {
     const bool is_in_message = std::ranges::count(stops, facts::describe(concern)) > 0;
     if ((concern.level == facts::ConcernLevel::kNote) == wants_notes && !is_in_message)
       selected.list.push_back(concern);
@@ -108,20 +109,25 @@ void ImportAdvice::add(const LineResult& result) {
   const facts::Concerns& concerns = result.advice.concerns;
   unchecked.missing.insert(concerns.missing.begin(), concerns.missing.end());
   unchecked.hidden.insert(concerns.hidden.begin(), concerns.hidden.end());
-  if (result.advice.warnings.empty() && concerns.list.empty()) return;
-  LineResult kept = result;
-  if (has_unchecked_repeats) std::erase_if(kept.advice.warnings, is_repeat_unchecked);
-  has_unchecked_repeats = has_unchecked_repeats || std::ranges::any_of(kept.advice.warnings, is_repeat_unchecked);
-  if (!kept.advice.warnings.empty() || !concerns.list.empty()) lines.push_back(std::move(kept));
+  AdvisedLine kept{result.line,
+                   result.action,
+                   result.subject,
+                   result.advice.warnings,
+                   concerns.list,
+                   result.advice.stops,
+                   result.advice.releases_goods};
+  if (has_unchecked_repeats) std::erase_if(kept.warnings, is_repeat_unchecked);
+  has_unchecked_repeats = has_unchecked_repeats || std::ranges::any_of(kept.warnings, is_repeat_unchecked);
+  if (!kept.warnings.empty() || !concerns.list.empty()) lines.push_back(std::move(kept));
 }
 
 void ImportAdvice::add_to(json::object& report) const {
   facts::add_to_json(unchecked, report);
   if (!uncompared.empty()) report["uncompared"] = json::value_from(uncompared);
   report["doubts"] = json::array();
-  for (const LineResult& result : lines) {
+  for (const AdvisedLine& result : lines) {
     json::object own;
-    prepare::add_to_json(result.advice, own);
+    prepare::add_to_json(result.advice(), own);
     for (const std::string_view list : {"doubts", "concerns"})
       for (json::value& entry : own.at(list).get_array()) {
         json::object line{{"line", result.line}, {"action", result.action}, {"number", result.subject}};
@@ -132,7 +138,7 @@ void ImportAdvice::add_to(json::object& report) const {
 }
 
 void ImportAdvice::print_checks(std::ostream& out) const {
-  const auto checks = [](const LineResult& result) { return concern_texts(result, false); };
+  const auto checks = [](const AdvisedLine& result) { return concern_texts(result, false); };
   print_line_texts(lines, "Check the goods of these rows:", "concern", checks, out);
   if (const std::string text = facts::describe_unchecked(unchecked); !text.empty()) out << '\n' << text << '\n';
   if (has_unchecked_repeats) out << '\n' << prepare::repeat_unchecked_warning().text << '\n';
@@ -143,14 +149,13 @@ void ImportAdvice::print_checks(std::ostream& out) const {
 }
 
 void ImportAdvice::print_rows(std::ostream& out) const {
-  const auto warnings = [](const LineResult& result) {
+  const auto warnings = [](const AdvisedLine& result) {
     std::vector<std::string> texts;
-    texts.reserve(result.advice.warnings.size());
-    for (const prepare::EventWarning& warning : result.advice.warnings)
+    for (const prepare::EventWarning& warning : result.warnings)
       if (!is_repeat_unchecked(warning)) texts.push_back(warning.text);
     return texts;
   };
-  const auto notes = [](const LineResult& result) { return concern_texts(result, true); };
+  const auto notes = [](const AdvisedLine& result) { return concern_texts(result, true); };
   print_line_texts(lines, "Check these rows, which have warnings:", "warning", warnings, out);
   print_line_texts(lines, "Rows with notes:", "note", notes, out);
 }

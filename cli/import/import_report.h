@@ -4,11 +4,13 @@
 
 #include <boost/json.hpp>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <ostream>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "cli/import/connecting/history_report.h"
@@ -47,9 +49,22 @@ struct LineResult {
   [[nodiscard]] std::string text() const { return (field.empty() ? "" : field + ": ") + message.text(); }
 };
 
+/// What the report keeps of a line's advice. It is small, because every line of a large file may have a warning.
+struct AdvisedLine {
+  std::uint64_t line{};
+  std::string action;
+  std::string subject;
+  std::vector<prepare::EventWarning> warnings;
+  std::vector<facts::Concern> concerns;
+  std::vector<std::string_view> stops;
+  bool releases_goods = false;
+
+  [[nodiscard]] prepare::Advice advice() const { return {warnings, {.list = concerns}, releases_goods, stops}; }
+};
+
 /// The warnings and concerns of the lines that an import sent or stopped.
 struct ImportAdvice {
-  std::vector<LineResult> lines;       ///< only those with a warning or a concern
+  std::deque<AdvisedLine> lines;       ///< only those with a warning or a concern
   facts::Concerns unchecked;           ///< the facts that were not checked for at least one line; its list is empty
   bool has_unchecked_repeats = false;  ///< Only the first of `lines` that this applies to keeps that warning.
   /// the number of rows with a value that the ledger cannot confirm, by column; confidential prices are counted apart

@@ -156,7 +156,7 @@ ImportReport import_lines(ImportContext context, ImportFile& file, const std::fu
   if (!status) report.stopped_by = status.error();
   context.set_upcoming({});
   std::ranges::sort(report.differing, {}, &LineResult::line);
-  std::ranges::sort(report.advice.lines, {}, &LineResult::line);
+  std::ranges::sort(report.advice.lines, {}, &AdvisedLine::line);
   report.failovers = context.backend.failovers();
   report.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - context.start).count();
   return std::move(report);

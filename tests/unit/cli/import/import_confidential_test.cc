@@ -509,7 +509,7 @@ TEST_F(ConfidentialImports, AReportOnANumberThatWasReadAheadConcernsItsRow) {
   run_import(text);
   ASSERT_EQ(report_.advice.lines.size(), 1U);
   EXPECT_EQ(report_.advice.lines.front().subject, "BW-1000030");
-  EXPECT_THAT(report_.advice.lines.front().advice.concerns.list, Not(::testing::IsEmpty()));
+  EXPECT_THAT(report_.advice.lines.front().concerns, Not(::testing::IsEmpty()));
 }
 
 }  // namespace

@@ -148,7 +148,7 @@ TEST_F(ImportAfterCorrection, DoesNotRepeatAWithdrawalOfVersion4) {
   export_from_botswana(kExport, "IN");
   enter(receipt("8.00") + with_cause("receipt.withdraw", kExport));
   enter(receipt("10.00"));
-  EXPECT_EQ(report_.advice.lines.at(0).advice.warnings.at(0).name, "receipt_withdrawn");
+  EXPECT_EQ(report_.advice.lines.at(0).warnings.at(0).name, "receipt_withdrawn");
   begin_corrections();
   EXPECT_EQ(repeat(with_cause("receipt.withdraw", kExport)), "");
 }
@@ -161,7 +161,7 @@ TEST_F(ImportAfterCorrection, ReportsACorrectionAsDoneOnlyAfterItsLastSignature)
     EXPECT_EQ(report_.accepted, 0U);
     EXPECT_EQ(report_.to_json().at("not_in_effect"), 1);
     EXPECT_EQ(report_.exit_code(), ExitCode::kVerdictsDiffer);
-    EXPECT_EQ(report_.advice.lines.at(0).advice.warnings.back().name, why);
+    EXPECT_EQ(report_.advice.lines.at(0).warnings.back().name, why);
   };
   run_import(proposal, "BW", "proposals");
   expect_unfinished("pending");
