@@ -124,7 +124,7 @@ Result<void> show_reading(const Context& context, const ImportArguments& argumen
                           RegisterLayouts& layouts, const std::string& place) {
   const registers::SheetReading& reading = *prepared.file.reading;
   if (!reading.is_reviewed) print_columns(reading, context.err);
-  print_summary(prepared.file, context.err);
+  print_summary(reading, context.err);
   // The workbook of an office that only imports has nothing to issue.
   const bool lacks_rows = prepared.file.lines.empty() && !reading.is_download && !reading.has_blocking_questions();
   if (lacks_rows || (!arguments.check_only && !reading.is_reviewed && only_asks_to_dismiss(reading)))

@@ -10,6 +10,7 @@
 #include "cli/import/genesis_line.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/event.pb.h"
+#include "node/prepare/rows/placeholders.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::cli {
@@ -43,6 +44,17 @@ void add_uncompleted(const registers::ImportLine& line, const std::string& party
   if (!review.has_room_for(line.number)) return review.omit(line.number);
   if (line.printed && line.printed->event) review.add(line.number, review_uncompleted(line.printed->as_line(), party));
   review.add(line.number, review_uncompleted(line, party));
+}
+
+/// Without the ledger, the rows of a register can still be compared with each other.
+void add_outliers(const ImportFile& file, const ImportOptions& options, ImportAdvice& advice) {
+  std::vector<const v1::Event*> events;
+  for (const registers::ImportLine& line : file.lines)
+    if (line.event) events.push_back(line.event.get());
+  const auto outliers = prepare::outliers_among(events);
+  for (const registers::ImportLine& line : file.lines)
+    if (const auto found = outliers.find(line.event.get()); found != outliers.end() && options.selects(line.number))
+      advice.lines.push_back({line.number, line.action, event_certificate_number(*line.event), found->second});
 }
 
 void print_check_faults(const std::vector<LineResult>& faults, bool has_recorded, std::ostream& out) {
@@ -141,6 +153,7 @@ ImportReport check_lines_offline(const ImportFile& file, const ImportOptions& op
     else
       check.differing.push_back(result_of(line, *fault));
   }
+  if (file.reading && file.reading->kind == registers::SheetKind::kRegister) add_outliers(file, options, check.advice);
   return check;
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -10,9 +9,6 @@
 #include <absl/strings/str_join.h>
 
 #include "cli/terminal/table.h"
-#include "kimberlite/v1/event.pb.h"
-#include "node/facts/state_view.h"
-#include "node/prepare/warnings/warnings.h"
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/compound_headings.h"
 #include "proto/base/civil_time.h"
@@ -27,24 +23,6 @@ using registers::SheetKind;
 
 constexpr std::size_t kRowsShown = 5;
 constexpr std::size_t kJoinedShown = 100;
-
-void print_register_warnings(const std::vector<registers::ImportLine>& lines, std::ostream& out) {
-  const facts::StateView empty([](std::string_view) { return std::nullopt; });
-  std::vector<const v1::Event*> events;
-  for (const auto& line : lines)
-    if (line.event) events.push_back(line.event.get());
-  const prepare::Usual usual = prepare::usual_among(events);
-  std::size_t warning_count = 0;
-  for (const auto& line : lines) {
-    if (!line.event) continue;
-    for (const auto& warning :
-         prepare::warnings_about(empty, *line.event, [&](const std::string&) { return std::optional(usual); }))
-      if (++warning_count <= kRowsShown)
-        out << "  line " << line.number << ", " << event_certificate_number(*line.event) << ": " << warning.text
-            << '\n';
-  }
-  if (warning_count > kRowsShown) out << "  and " << warning_count - kRowsShown << " more\n";
-}
 
 /// Prints the skipped rows grouped by reason, such as "2 cancelled (line 5, 9)".
 void print_left_out(const std::vector<registers::SkippedRow>& left_out, std::ostream& out) {
@@ -150,13 +128,11 @@ void print_columns(const registers::SheetReading& reading, std::ostream& out) {
   table.print(out);
 }
 
-void print_summary(const ImportFile& file, std::ostream& out) {
-  const registers::SheetReading& reading = *file.reading;
+void print_summary(const registers::SheetReading& reading, std::ostream& out) {
   if (reading.kind != SheetKind::kEvents) print_totals(reading, out);
   print_joined(reading, out);
   print_left_out(reading.skipped, out);
   print_ignored(reading, out);
-  if (reading.kind == SheetKind::kRegister) print_register_warnings(file.lines, out);
 }
 
 void print_questions(const registers::SheetReading& reading, const std::filesystem::path& file, std::ostream& out) {

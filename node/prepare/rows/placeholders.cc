@@ -3,10 +3,12 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/facts/state_view.h"
 #include "node/prepare/completion.h"
 #include "proto/crypto/digest.h"
 
@@ -53,6 +55,15 @@ class PlaceholderLedger : public StateReader {
 
 v1::Event with_placeholders(const v1::Event& event, const boost::json::object& typed) {
   return complete(PlaceholderLedger(), {}, {.holder = "XX-OFFICE"}, event, typed).event;
+}
+
+std::map<const v1::Event*, std::vector<EventWarning>> outliers_among(const std::vector<const v1::Event*>& events) {
+  const facts::StateView empty([](std::string_view) { return std::nullopt; });
+  const UsualLookup usual = [medians = usual_among(events)](const std::string&) { return medians; };
+  std::map<const v1::Event*, std::vector<EventWarning>> outliers;
+  for (const v1::Event* event : events)
+    if (auto warnings = warnings_about(empty, *event, usual); !warnings.empty()) outliers[event] = std::move(warnings);
+  return outliers;
 }
 
 }  // namespace kimberlite::prepare

@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <absl/strings/str_cat.h>
 #include <fstream>
 
 #include "cli/home/files.h"
@@ -12,6 +13,7 @@
 #include "cli/import/earlier_versions.h"
 #include "cli/import/event_identity.h"
 #include "cli/import/genesis_line.h"
+#include "cli/import/import_check.h"
 #include "cli/import/import_report.h"
 #include "cli/import/journal.h"
 #include "cli/network/network_template.h"
@@ -23,6 +25,16 @@
 
 namespace kimberlite::cli {
 namespace {
+
+TEST(ImportFile, OfflineCheckComparesTheRowsOfARegister) {
+  std::string text = "Certificate No,Destination,Origin,Carats,Value,Parcels,HS code\n";
+  for (int row = 1; row <= 6; ++row)
+    absl::StrAppend(&text, "BW-000000", row, ",IN,BW,10.00,", row == 4 ? "90000.00" : "900.00", ",1,710231\n");
+  const ImportReport check = check_lines_offline(registers::read_import(text, {}).value(), {"BW"}, nullptr);
+  ASSERT_EQ(check.advice.lines.size(), 1U);
+  EXPECT_EQ(check.advice.lines.front().subject, "BW-0000004");
+  EXPECT_EQ(check.advice.lines.front().warnings.at(0).name, "price");
+}
 
 TEST(ImportFile, ShapesAreCheckedWithoutSending) {
   const auto file = registers::read_import(

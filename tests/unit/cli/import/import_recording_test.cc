@@ -417,10 +417,10 @@ TEST_F(ImportOfRecordings, ComparesEmptiedCellsAndCancelledRowsWithAnIssuedCerti
 }
 
 TEST(RegisterSummary, CountsTheColumnsThatADownloadAdds) {
-  ImportFile file;
-  file.reading.emplace().map.columns = {{"State (ledger)", ""}, {"Clerk", ""}, {"Seals (ledger)", ""}};
+  registers::SheetReading reading;
+  reading.map.columns = {{"State (ledger)", ""}, {"Clerk", ""}, {"Seals (ledger)", ""}};
   std::ostringstream text;
-  print_summary(file, text);
+  print_summary(reading, text);
   EXPECT_THAT(text.str(), ::testing::HasSubstr("Ignored columns: \"Clerk\", 2 marked \"(ledger)\""));
 }
 
