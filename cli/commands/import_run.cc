@@ -8,6 +8,7 @@
 #include <iostream>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <utility>
 #include <vector>
@@ -137,7 +138,12 @@ Result<ImportReport> check_without_ledger(const Context& context, const ImportAr
   std::optional<Signers> signers;
   if (genesis) signers.emplace(wallet, *genesis, nullptr);
   registers::assign_ids(prepared.file, arguments.options.default_actor, kFirstRulesVersion);
-  ImportReport checked = check_lines_offline(prepared.file, arguments.options, signers ? &*signers : nullptr);
+  std::set<std::string> unconnected;
+  if (genesis)
+    for (const auto& participant : genesis->genesis->participants())
+      if (participant.unconnected()) unconnected.insert(participant.code());
+  ImportReport checked =
+      check_lines_offline(prepared.file, arguments.options, signers ? &*signers : nullptr, unconnected);
   TRY(check_no_pin_rejected());
   return checked;
 }

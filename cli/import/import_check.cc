@@ -11,6 +11,7 @@
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/event.pb.h"
 #include "node/prepare/rows/placeholders.h"
+#include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 
 namespace kimberlite::cli {
@@ -130,14 +131,17 @@ ImportReport as_check(ImportReport report) {
   return report;
 }
 
-ImportReport check_lines_offline(const ImportFile& file, const ImportOptions& options, Signers* signers) {
+ImportReport check_lines_offline(const ImportFile& file, const ImportOptions& options, Signers* signers,
+                                 std::set<std::string> paper_prefixes) {
   ImportReport check;
   check.review = SigningReview(options.reviewed_rows);
   for (const registers::ImportLine& line : file.lines) {
+    if (line.event && line.action == "cert.record")
+      paper_prefixes.insert(event_certificate_number(*line.event).substr(0, 2));
     if (!options.selects(line.number)) continue;
     const bool is_event = line.event || line.fault || is_genesis_line(line);
     std::optional<Error> fault =
-        is_event ? shape_fault(line, options.party_of(line))
+        is_event ? shape_fault(line, options.party_of(line), paper_prefixes)
                  : Error{Reason::BAD_REQUEST, "action",
                          line.action.empty()
                              ? Explanation("the row does not name an event",

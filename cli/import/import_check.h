@@ -3,6 +3,8 @@
 
 #include <boost/json.hpp>
 #include <ostream>
+#include <set>
+#include <string>
 
 #include "cli/import/import_file.h"
 #include "cli/import/import_options.h"
@@ -18,7 +20,8 @@ boost::json::object check_to_json(const ImportReport& check);
 void print_check(const ImportReport& check, std::ostream& out);
 
 /// Checks each line's format without contacting a node. If `signers` is not null, also checks that the signing key
-/// exists.
-ImportReport check_lines_offline(const ImportFile& file, const ImportOptions& options, Signers* signers);
+/// exists. `paper_prefixes` are those of the participants that are known not to be connected.
+ImportReport check_lines_offline(const ImportFile& file, const ImportOptions& options, Signers* signers,
+                                 std::set<std::string> paper_prefixes = {});
 
 }  // namespace kimberlite::cli

@@ -2,13 +2,20 @@
 
 #include "kimberlite/v1/envelope.pb.h"
 #include "node/prepare/rows/placeholders.h"
+#include "node/prepare/rows/references.h"
+#include "proto/base/formats.h"
 #include "proto/messages/envelope.h"
 
 namespace kimberlite::cli {
 
-std::optional<Error> shape_fault(const registers::ImportLine& line, const std::string& default_actor) {
+std::optional<Error> shape_fault(const registers::ImportLine& line, const std::string& default_actor,
+                                 const std::set<std::string>& paper_prefixes) {
   if (line.fault || !line.event) return line.fault;
-  return shape_fault(prepare::with_placeholders(*line.event, *line.filled_fields),
+  const v1::Event padded = prepare::with_references(*line.event, [&](const std::string& number) {
+    return !is_certificate_id(number) && paper_prefixes.contains(number.substr(0, 2)) ? prepare::number_key(number)
+                                                                                      : number;
+  });
+  return shape_fault(prepare::with_placeholders(padded, *line.filled_fields),
                      line.actor.empty() ? default_actor : line.actor);
 }
 

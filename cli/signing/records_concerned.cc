@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "kimberlite/v1/options.pb.h"
+#include "node/prepare/rows/references.h"
 #include "node/prepare/stock/allocator.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
@@ -26,8 +27,11 @@ void add_records(const Message& message, std::vector<std::string>& records) {
   std::vector<const FieldDescriptor*> fields;
   reflection.ListFields(message, &fields);
   for (const FieldDescriptor* field : fields) {
-    if (names_record(field_option(*field).form()) && !field->is_repeated())
+    if (names_record(field_option(*field).form()) && !field->is_repeated()) {
       records.emplace_back(printed_number_of(reflection.GetString(message, field)));
+      // Another event may write the number with other leading zeros.
+      records.push_back(prepare::number_key(records.back()));
+    }
     const bool has_parts = field->cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE && field->is_repeated();
     for (int index = 0; has_parts && index < reflection.FieldSize(message, field); ++index)
       add_records(reflection.GetRepeatedMessage(message, field, index), records);

@@ -16,9 +16,9 @@
 #include "node/ledger/transaction.h"
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/rows/paper_history.h"
+#include "node/prepare/rows/references.h"
 #include "node/prepare/seals.h"
 #include "node/prepare/stock/write_offs.h"
-#include "proto/base/formats.h"
 #include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 
@@ -27,8 +27,7 @@ namespace {
 
 /// Identifies a step that puts goods on hold. Only the reason tells an officer's hold from another one.
 std::string holding_step(std::string_view event, const std::string& number, const std::string& cause) {
-  return absl::StrCat(std::string(event), " ", std::string(printed_number_of(number)), " ",
-                      event == "receipt.hold" ? cause : "");
+  return absl::StrCat(std::string(event), " ", number_key(number), " ", event == "receipt.hold" ? cause : "");
 }
 
 Completed complete_from_genesis(const LedgerView& ledger, const Intention& intention) {

@@ -14,7 +14,6 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
-#include "proto/messages/event.h"
 
 namespace kimberlite::cli {
 namespace {

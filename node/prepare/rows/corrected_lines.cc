@@ -177,7 +177,7 @@ std::optional<RowPlan> unfinished_correction(const StateReader& state, TimeMs le
 
 void CorrectedLines::announce(const v1::Event& event) {
   if (is_proposing_line(event))
-    announced_.emplace(event_name(event), printed_number_of(subject_of_line(event)), cause_of_line(event));
+    announced_.emplace(event_name(event), number_key(subject_of_line(event)), cause_of_line(event));
 }
 
 LineMatch CorrectedLines::match(const StateReader& state, const std::string& party, const v1::Event& event,
@@ -256,7 +256,8 @@ LineMatch CorrectedLines::match_entry(const StateReader& state, const Correction
 LineMatch CorrectedLines::match_recording(const StateReader& state, const std::string& party,
                                           const v1::Event& event) const {
   v1::CertificateRecordPrinted printed;
-  if (!event.other().UnpackTo(&printed) || !is_certificate_number(printed.number())) return {};
+  if (!event.other().UnpackTo(&printed) || !is_certificate_number(facts::whole_number(state, printed.number())))
+    return {};
   const ledger::Transaction records(state);
   const v1::RecordingsRecord recordings = recordings_of_row(state, printed.number());
   LineMatch found;
@@ -286,8 +287,7 @@ bool CorrectedLines::overrides_line(const v1::CorrectionRecord& correction) cons
 }
 
 bool CorrectedLines::is_in_file(const v1::CorrectionRecord& correction) const {
-  return announced_.contains(
-      {correction.action(), std::string(printed_number_of(correction.about())), correction.cause()});
+  return announced_.contains({correction.action(), number_key(correction.about()), correction.cause()});
 }
 
 }  // namespace kimberlite::prepare

@@ -43,7 +43,8 @@ std::string first_difference(Event event, const v1::CertificateRecord& record) {
 
 v1::RecordingsRecord recordings_of_row(const StateReader& state, const std::string& number) {
   v1::RecordingsRecord recordings;
-  for (const std::string& spelling : facts::spellings_of_id(state, number))
+  const std::string whole = facts::whole_number(state, number);
+  for (const std::string& spelling : facts::spellings_of_id(state, whole.empty() ? number : whole))
     recordings.MergeFrom(ledger::recordings_of(ledger::Transaction(state), spelling));
   return recordings;
 }
@@ -60,13 +61,13 @@ std::string differing_field(const v1::CertificateRecordPrinted& event, const v1:
 
 void RecordedLines::announce(const v1::Event& event) {
   if (event.other().Is<v1::CertificateAmendRecord>() || event.other().Is<v1::CorrectCertificate>())
-    amended_numbers_.emplace(printed_number_of(event_certificate_number(event)));
+    amended_numbers_.insert(number_key(event_certificate_number(event)));
 }
 
 void RecordedLines::bind_number(const std::string& party, v1::Event& event) const {
   const std::string number = event_certificate_number(event);
-  const auto ids = standing_.find({party, number});
-  if (ids == standing_.end() || ids->second.empty()) return;
+  const auto ids = standing_.find({party, number_key(number)});
+  if (is_recorded_id(number) || ids == standing_.end() || ids->second.empty()) return;
   event =
       with_references(event, [&](const std::string& named) { return named == number ? ids->second.back() : named; });
 }
@@ -86,7 +87,7 @@ bool RecordedLines::claim(const StateReader& state, const std::string& party, co
   if (v1::CertificateAmendRecord amendment; event.other().UnpackTo(&amendment))
     return claim_amendment(*record, amendment);
   if (record->state() != v1::CERTIFICATE_STATE_VOIDED) return false;
-  std::erase(standing_[{party, record->printed_number()}], id);
+  std::erase(standing_[{party, number_key(id)}], id);
   return true;
 }
 
@@ -99,10 +100,10 @@ bool RecordedLines::claim_record(const StateReader& state, const std::string& pa
     const auto record = records.find<v1::CertificateRecord>(entry.id());
     if (!record || record->history().empty() || !has_cause(record->history(0), event.duplicate_cause())) continue;
     // An amendment replaces the figures that the line states.
-    const bool is_amended = record->revision() > 1 && amended_numbers_.contains(event.number());
+    const bool is_amended = record->revision() > 1 && amended_numbers_.contains(number_key(event.number()));
     if (!is_amended && !differing_field(event, *record).empty()) continue;
     claimed_.insert(entry.id());
-    standing_[{party, event.number()}].push_back(entry.id());
+    standing_[{party, number_key(event.number())}].push_back(entry.id());
     return true;
   }
   return false;

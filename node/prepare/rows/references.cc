@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "kimberlite/v1/options.pb.h"
+#include "proto/base/formats.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
 
@@ -32,6 +33,11 @@ void replace_references(google::protobuf::Message& message,
 }
 
 }  // namespace
+
+std::string number_key(std::string_view id) {
+  const std::string padded = parse_typed_number(printed_number_of(id)).suggestion;
+  return padded.empty() ? std::string(printed_number_of(id)) : padded;
+}
 
 v1::Event with_references(const v1::Event& event, const std::function<std::string(const std::string&)>& replace) {
   const auto content = open_event(event);

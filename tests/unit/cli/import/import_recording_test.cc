@@ -58,6 +58,22 @@ TEST_F(ImportOfRecordings, OrdersLinesThatNameOneRecordByNumberAndById) {
   EXPECT_EQ(certificates(), expected);
 }
 
+TEST_F(ImportOfRecordings, TakesAShortNumberForItsWholeSpelling) {
+  const std::string lines = record_line("AO-004911") + line_of("receipt.confirm", "AO-004911") +
+                            record_line("AO-0004912") + line_of("receipt.confirm", "AO-004912") +
+                            record_line("AO-004913") +
+                            line_of("cert.void_record", "AO-0004913", R"(,"cause":"typing error")");
+  const auto file = registers::read_import(lines + line_of("receipt.confirm", "BW-004911"),
+                                           {.format = registers::ImportFormat::kNdjson});
+  EXPECT_THAT(check_lines_offline(file.value(), {"IN"}, nullptr).differing,
+              ::testing::ElementsAre(::testing::Field(&LineResult::line, 7U)));
+  EXPECT_EQ(run_import(lines), "6 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(run_import(lines), "6 accepted, 6 known, 0 recorded, 0 held");
+  EXPECT_EQ(certificates(),
+            "AO-0004911-IN CONFIRMED AO 10.00 10.00\nAO-0004912-IN CONFIRMED AO 10.00 10.00\n"
+            "AO-0004913-IN VOIDED AO 10.00 0.00\n");
+}
+
 TEST_F(ImportOfRecordings, RepeatsNoVoidedAmendedOrDuplicateRecord) {
   const std::string cause = R"(,"cause":"typing error")";
   const std::string lines =

@@ -61,7 +61,7 @@ class ImportOfRecordings : public ::testing::Test {
     ImportFile file = registers::read_import(text, reading_).value();
     if (file.reading && file.reading->has_blocking_questions()) return file.reading->questions.front().text;
     for (const registers::ImportLine& line : file.lines)
-      EXPECT_EQ(shape_fault(line, party).has_value(), line.fault.has_value()) << line.number;
+      EXPECT_EQ(shape_fault(line, party, {"AO"}).has_value(), line.fault.has_value()) << line.number;
     if (after_reading_) after_reading_(file);
     if (journal_name.empty()) file.digest = sha256(std::to_string(++imports_));
     const auto path = ImportJournal::path_of(folder_.path() / "imports", journal_name, file.digest, genesis_.chain_id);
