@@ -6,9 +6,11 @@
 #include <limits>
 #include <utility>
 
+#include "node/tables/columns.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
 #include "proto/base/whole_number.h"
+#include "proto/text/countries.h"
 
 namespace kimberlite::tables {
 namespace {
@@ -42,6 +44,13 @@ Result<std::string> decoded(std::string_view text) {
 Result<std::size_t> count_of(const std::string& name, const std::string& text, std::size_t most) {
   if (const auto count = parse_whole_number<std::size_t>(text); count && *count <= most) return *count;
   return fail(Reason::BAD_REQUEST, name, "the value must be a whole number from 0 to " + std::to_string(most));
+}
+
+/// Replaces a country's name with its code. A member state keeps its own, because its trade is not that of all members.
+void resolve_country(Condition& condition) {
+  const bool has_codes = has_parties(condition.column) || condition.column == "party" || condition.column == "origin";
+  if (!has_codes || is_party_code(condition.value)) return;
+  if (const auto country = country_of(condition.value, {})) condition.value = country->code;
 }
 
 }  // namespace
@@ -82,6 +91,7 @@ Result<Query> parse_query(std::string_view target) {
       pages = true;
     } else {
       Condition condition{*std::move(name), *std::move(value)};
+      resolve_country(condition);
       for (const auto& [suffix, kind] :
            {std::pair(kFrom, Condition::Kind::kFrom), std::pair(kTo, Condition::Kind::kTo)}) {
         if (!condition.column.ends_with(suffix)) continue;

@@ -256,7 +256,7 @@ TEST_F(FlowsTest, OnlyReadersOfAllRecordsGetFigures) {
 
 TEST_F(FlowsTest, AMistakeIsAnErrorAndNoEmptyResult) {
   mine();
-  for (const char* target : {"origin_flows?origin=Zimbabwe", "origin_flows?origin.from=BW", "origin_flows?importer=XX",
+  for (const char* target : {"origin_flows?origin=Atlantis", "origin_flows?origin.from=BW", "origin_flows?importer=XX",
                              "holdings", "holdings?area=", "holdings?origin=BW&licence=L-1",
                              "holdings?origin=BW&mined_in=BW", "holdings?area=BW-TULI&mined_in=XX"})
     EXPECT_THAT(lines(target, {}), ElementsAre(StartsWith("BAD_REQUEST"))) << target;

@@ -64,6 +64,13 @@ TEST_F(Columns, RejectImpossibleValues) {
   EXPECT_EQ(refusal("today?participant=BW&duty=to+dance"), "0 rows") << "duty names are not validated";
 }
 
+TEST_F(Columns, FindACountryByItsName) {
+  for (const std::string target : {"certificates?origin=", "certificates?exporter=", "parcels?party="}) {
+    EXPECT_GT(count(target + "BW"), 0U);
+    for (const char* name : {"Botswana", "bw"}) EXPECT_EQ(count(target + name), count(target + "BW")) << target;
+  }
+}
+
 TEST_F(Columns, MatchADateAsTheWholeDay) {
   const QueryResult any = run_query(database_, {.table = "events", .order = "-at", .limit = 1}).value();
   const std::string time = any.rows[0][3].text;
