@@ -10,10 +10,10 @@
 #include <boost/json.hpp>
 #include <cerrno>
 #include <functional>
-#include <sstream>
 #include <utility>
 
 #include "cli/home/files.h"
+#include "node/registers/sheet/file_text.h"
 #include "proto/base/encoding.h"
 #include "proto/messages/envelope.h"
 #include "proto/text/error_json.h"
@@ -62,6 +62,35 @@ Verdict verdict_of(const json::object& record, const std::string& envelope) {
   if (text_at(record, "outcome") == "refused")
     verdict.refusal = RefusalText{text_at(record, "reason"), text_at(record, "field"), explanation_in(record)};
   return verdict;
+}
+
+/// A crash or a full disk may have left the last record incomplete. Its envelope can safely be submitted again.
+Result<std::string> read_whole_records(const std::filesystem::path& path) {
+  TRY_ASSIGN(auto text, read_file(path));
+  text.resize(text.rfind('\n') + 1);
+  return text;
+}
+
+/// Returns no entries for the journal of another network. REQUIRES: `text` has only whole records.
+Result<ImportJournal::Entries> parse_entries(std::string_view text, const std::filesystem::path& path,
+                                             const Digest& chain_id) {
+  ImportJournal::Entries entries;
+  if (!registers::take_line(text).contains(chain_id.hex())) return entries;
+  while (!text.empty()) {
+    json::error_code error;
+    const auto value = json::parse(registers::take_line(text), error);
+    if (error || !value.is_object())
+      return fail(Reason::BAD_REQUEST, path.string(), "a record in this import journal is damaged",
+                  "Move the journal out of the folder, then import again.");
+    const auto& record = value.get_object();
+    const auto step =
+        static_cast<ImportStep>(std::ranges::find(kStepNames, text_at(record, "step")) - kStepNames.begin());
+    ImportJournal::Entry& entry = entries[{number_at(record, "line"), step}];
+    if (const auto envelope = from_base64(text_at(record, "envelope")); envelope && !envelope->empty())
+      entry = {*envelope, {}, from_hex(text_at(record, "seed")).value_or("")};
+    if (record.contains("outcome")) entry.verdict = verdict_of(record, entry.envelope);
+  }
+  return entries;
 }
 
 }  // namespace
@@ -115,12 +144,12 @@ Result<ImportJournal> ImportJournal::open(const std::filesystem::path& path, con
   ImportJournal journal(path);
   TRY(make_folder(path.parent_path()));
   TRY(journal.lock());
-  TRY_ASSIGN(const auto text, read_file(path));
-  // A full disk may have left a journal without a complete header line.
-  const bool fresh = text.find('\n') == std::string::npos;
-  if (!fresh) TRY(journal.read(text, file, chain_id));
-  journal.out_.open(path, (fresh ? std::ios::trunc : std::ios::app) | std::ios::out | std::ios::binary);
-  if (fresh) TRY(journal.append(header(file, chain_id)));
+  TRY_ASSIGN(const std::size_t size, journal.read(file, chain_id));
+  std::error_code status;
+  if (std::filesystem::file_size(path, status) != size) std::filesystem::resize_file(path, size, status);
+  if (status) return fail(Reason::STORE_IO, path.string(), status.message());
+  journal.out_.open(path, std::ios::app | std::ios::binary);
+  if (size == 0) TRY(journal.append(header(file, chain_id)));
   TRY(journal.flush());
   TRY(sync_parent_folder(path));
   return journal;
@@ -129,11 +158,7 @@ Result<ImportJournal> ImportJournal::open(const std::filesystem::path& path, con
 Result<ImportJournal> ImportJournal::open_read_only(const std::filesystem::path& path, const Digest& file,
                                                     const Digest& chain_id) {
   ImportJournal journal(path);
-  journal.writable_ = false;
-  std::error_code status;
-  if (!std::filesystem::exists(path, status)) return journal;
-  TRY_ASSIGN(const auto text, read_file(path));
-  TRY(journal.read(text, file, chain_id));
+  if (std::error_code status; std::filesystem::exists(path, status)) TRY(journal.read(file, chain_id));
   return journal;
 }
 
@@ -155,63 +180,20 @@ Result<void> ImportJournal::lock() {
   return io_failure(path_, "cannot lock the import journal", errno);
 }
 
-Result<void> ImportJournal::read(const std::string& text, const Digest& file, const Digest& chain_id) {
-  std::string_view rest = text;
-  bool first = true;
-  while (!rest.empty()) {
-    const std::size_t end = rest.find('\n');
-    if (end == std::string_view::npos) {
-      if (!writable_) return {};
-      // Truncate a last record that a crash left incomplete. Its envelope can safely be submitted again.
-      std::error_code status;
-      std::filesystem::resize_file(path_, text.size() - rest.size(), status);
-      return status ? fail(Reason::STORE_IO, path_.string(), status.message()) : Result<void>{};
-    }
-    const std::string_view row = rest.substr(0, end);
-    rest.remove_prefix(end + 1);
-    if (first) {
-      if (row != header(file, chain_id)) {
-        return fail(Reason::BAD_REQUEST, path_.string(), "this import journal belongs to another file or network",
-                    "Move it out of the folder, then import again.");
-      }
-      first = false;
-      continue;
-    }
-    TRY(read_record(row, path_, entries_));
-  }
-  return {};
-}
-
-Result<void> ImportJournal::read_record(std::string_view row, const std::filesystem::path& path, Entries& entries) {
-  json::error_code error;
-  const auto value = json::parse(row, error);
-  if (error || !value.is_object())
-    return fail(Reason::BAD_REQUEST, path.string(), "a record in this import journal is damaged",
-                "Move the journal out of the folder, then import again.");
-  const auto& record = value.get_object();
-  const auto step =
-      static_cast<ImportStep>(std::ranges::find(kStepNames, text_at(record, "step")) - kStepNames.begin());
-  Entry& entry = entries[{number_at(record, "line"), step}];
-  if (const auto envelope = from_base64(text_at(record, "envelope")); envelope && !envelope->empty())
-    entry = {*envelope, {}, from_hex(text_at(record, "seed")).value_or("")};
-  if (record.contains("outcome")) entry.verdict = verdict_of(record, entry.envelope);
-  return {};
-}
-
-Result<ImportJournal::Entries> ImportJournal::entries_in(const std::filesystem::path& path, const Digest& chain_id) {
-  TRY_ASSIGN(const auto text, read_file(path));
-  std::istringstream rows(text.substr(0, text.rfind('\n') + 1));
-  std::string row;
-  const bool ours = std::getline(rows, row) && row.find(chain_id.hex()) != std::string::npos;
-  Entries entries;
-  while (ours && std::getline(rows, row)) TRY(read_record(row, path, entries));
-  return entries;
+Result<std::size_t> ImportJournal::read(const Digest& file, const Digest& chain_id) {
+  TRY_ASSIGN(const auto text, read_whole_records(path_));
+  if (!text.empty() && !text.starts_with(header(file, chain_id) + "\n"))
+    return fail(Reason::BAD_REQUEST, path_.string(), "this import journal belongs to another file or network",
+                "Move it out of the folder, then import again.");
+  TRY_ASSIGN(entries_, parse_entries(text, path_, chain_id));
+  return text.size();
 }
 
 Result<std::set<std::string>> ImportJournal::added_acknowledgements(const Digest& chain_id) const {
   std::set<std::string> ids;
   for (const auto& path : journals_in(path_.parent_path())) {
-    TRY_ASSIGN(const Entries entries, entries_in(path, chain_id));
+    TRY_ASSIGN(const auto text, read_whole_records(path));
+    TRY_ASSIGN(const Entries entries, parse_entries(text, path, chain_id));
     for (const auto& [step, entry] : entries)
       if (step.second == ImportStep::kAcknowledgement) ids.emplace(id_of_signed_bytes(entry.envelope).view());
   }
@@ -220,7 +202,8 @@ Result<std::set<std::string>> ImportJournal::added_acknowledgements(const Digest
 
 Result<std::vector<ImportJournal::Entry>> ImportJournal::accepted_events(const std::filesystem::path& path,
                                                                          const Digest& chain_id) {
-  TRY_ASSIGN(Entries entries, entries_in(path, chain_id));
+  TRY_ASSIGN(const auto text, read_whole_records(path));
+  TRY_ASSIGN(Entries entries, parse_entries(text, path, chain_id));
   std::vector<Entry> accepted;
   for (auto& [step, entry] : entries)
     if (step.second == ImportStep::kEvent && entry.verdict && !entry.verdict->refusal)
@@ -239,7 +222,7 @@ Result<void> ImportJournal::append(const std::string& record) {
 }
 
 Result<void> ImportJournal::flush() {
-  if (!writable_) return {};
+  if (!lock_) return {};
   out_ << std::flush;
   TRY(check_stream());
   if (std::exchange(needs_sync_, false) && ::fdatasync(*lock_) != 0) {
@@ -272,7 +255,7 @@ void ImportJournal::evict_if_signed_by_other(std::uint64_t line, const std::stri
 Result<void> ImportJournal::record_envelope(std::uint64_t line, ImportStep step, const std::string& envelope,
                                             const std::string& seed) {
   entries_[{line, step}] = {envelope, {}, seed};
-  if (!writable_) return {};
+  if (!lock_) return {};
   json::object record{{"line", line}, {"step", step_name(step)}, {"envelope", to_base64(envelope)}};
   if (!seed.empty()) record["seed"] = to_hex(seed);
   needs_sync_ = true;
@@ -280,13 +263,13 @@ Result<void> ImportJournal::record_envelope(std::uint64_t line, ImportStep step,
 }
 
 Result<void> ImportJournal::make_private() {
-  if (!writable_ || ::fchmod(*lock_, kSecretMode) == 0) return {};
+  if (!lock_ || ::fchmod(*lock_, kSecretMode) == 0) return {};
   return io_failure(path_, "cannot restrict access to the import journal", errno);
 }
 
 Result<void> ImportJournal::record_verdict(std::uint64_t line, ImportStep step, const Verdict& verdict) {
   entries_[{line, step}].verdict = verdict;
-  if (!writable_) return {};
+  if (!lock_) return {};
   json::object record{{"line", line}, {"step", step_name(step)}, {"id", verdict.id.hex()}, {"node", verdict.node}};
   if (verdict.refusal) {
     record["outcome"] = "refused";

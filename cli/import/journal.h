@@ -91,10 +91,9 @@ class ImportJournal {
 
  private:
   explicit ImportJournal(std::filesystem::path path) : path_(std::move(path)) {}
-  static Result<void> read_record(std::string_view row, const std::filesystem::path& path, Entries& entries);
-  static Result<Entries> entries_in(const std::filesystem::path& path, const Digest& chain_id);
   Result<void> lock();
-  Result<void> read(const std::string& text, const Digest& file, const Digest& chain_id);
+  /// Loads the entries, and returns the size of the file without an incomplete last record.
+  Result<std::size_t> read(const Digest& file, const Digest& chain_id);
   Result<void> append(const std::string& record);
   [[nodiscard]] Result<void> check_stream() const;
 
@@ -103,9 +102,8 @@ class ImportJournal {
   };
 
   std::filesystem::path path_;
-  std::unique_ptr<int, CloseDescriptor> lock_;
+  std::unique_ptr<int, CloseDescriptor> lock_;  ///< null for a journal from open_read_only()
   std::ofstream out_;
-  bool writable_ = true;    ///< false for a journal from open_read_only()
   bool needs_sync_ = true;  ///< set at first, because an interrupted run may not have synced its last envelopes
   Entries entries_;
 };

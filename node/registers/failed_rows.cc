@@ -139,8 +139,7 @@ std::string failed_objects(std::string_view text, const Problems& problems) {
   std::string rows;
   std::uint64_t number = 0;
   while (!text.empty()) {
-    const std::string_view row = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(text.size(), row.size() + 1));
+    const std::string_view row = take_line(text);
     const auto problem = problems.find(++number);
     if (problem == problems.end()) continue;
     auto object = parse_object(row, "json");

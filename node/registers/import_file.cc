@@ -59,9 +59,7 @@ std::vector<ImportLine> read_ndjson(std::string_view text) {
   std::vector<ImportLine> lines;
   std::uint64_t number = 0;
   while (!text.empty()) {
-    const std::size_t end = text.find('\n');
-    const std::string_view row = text.substr(0, end);
-    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
+    const std::string_view row = take_line(text);
     ++number;
     if (row.find_first_not_of(" \t\r") == std::string_view::npos) continue;
     ImportLine line;
@@ -92,10 +90,9 @@ Notations notations_of(const std::vector<ImportLine>& lines) {
 /// Returns true if any line begins with '{' and ends with '}'.
 bool has_object_line(std::string_view text) {
   while (!text.empty()) {
-    const std::string_view row = text.substr(0, text.find('\n'));
+    const std::string_view row = take_line(text);
     const std::size_t first = row.find_first_not_of(" \t\r");
     if (first != std::string_view::npos && row[first] == '{' && row[row.find_last_not_of(" \t\r")] == '}') return true;
-    text.remove_prefix(std::min(text.size(), row.size() + 1));
   }
   return false;
 }

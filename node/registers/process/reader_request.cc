@@ -13,6 +13,7 @@
 #include "node/registers/failed_rows.h"
 #include "node/registers/import_file.h"
 #include "node/registers/mapping/map_proposal.h"
+#include "node/registers/sheet/file_text.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/json_object.h"
@@ -265,9 +266,7 @@ Result<json::object> build_response(const json::object& request, std::string_vie
 }  // namespace
 
 std::string handle_reader_request(std::string_view request) {
-  const std::string_view header_line = request.substr(0, request.find('\n'));
-  request.remove_prefix(std::min(request.size(), header_line.size() + 1));
-  auto object = parse_object(header_line, "question");
+  auto object = parse_object(take_line(request), "question");
   auto response = object ? build_response(*object, request) : std::unexpected(object.error());
   return json::serialize(response ? *response : to_json(response.error())) + "\n";
 }

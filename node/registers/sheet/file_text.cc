@@ -60,6 +60,12 @@ bool is_unmarked_utf16(std::string_view bytes) {
 
 }  // namespace
 
+std::string_view take_line(std::string_view& text) {
+  const std::string_view line = text.substr(0, text.find('\n'));
+  text.remove_prefix(std::min(text.size(), line.size() + 1));
+  return line;
+}
+
 Result<std::string> text_of_file(std::string_view bytes, const std::string& encoding, std::string_view name) {
   if (auto fault = unsupported_file_error(bytes, name)) return std::unexpected(std::move(*fault));
   if (is_archive(bytes))

@@ -18,4 +18,7 @@ namespace kimberlite::registers {
 /// bytes are not valid in it.
 Result<std::string> text_of_file(std::string_view bytes, const std::string& encoding, std::string_view name = {});
 
+/// Removes the first line from `text`, and returns it without its line feed.
+std::string_view take_line(std::string_view& text);
+
 }  // namespace kimberlite::registers
