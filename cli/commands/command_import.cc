@@ -25,6 +25,7 @@
 #include "cli/terminal/option_checks.h"
 #include "node/prepare/consequences.h"
 #include "proto/base/printable.h"
+#include "proto/base/whole_number.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
 #include "proto/text/error_json.h"
@@ -38,9 +39,7 @@ Result<void> parse_line_range(const std::string& text, ImportOptions& options) {
   if (text.empty()) return {};
   const std::size_t dots = text.find("..");
   const auto number = [](const std::string& digits, std::uint64_t otherwise) -> std::optional<std::uint64_t> {
-    if (digits.empty()) return otherwise;
-    if (digits.size() > 18 || digits.find_first_not_of("0123456789") != std::string::npos) return std::nullopt;
-    return std::stoull(digits);
+    return digits.empty() ? otherwise : parse_whole_number<std::uint64_t>(digits);
   };
   const auto first = dots == std::string::npos ? std::nullopt : number(text.substr(0, dots), 1);
   const auto last = dots == std::string::npos ? std::nullopt : number(text.substr(dots + 2), UINT64_MAX);

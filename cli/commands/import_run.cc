@@ -98,9 +98,9 @@ Result<v1::GetStatusResponse> status_for(const Context& context, const ClientCon
 }
 
 std::string failed_lines(const LoadedImport& prepared, const std::vector<LineResult>& failed) {
-  std::vector<registers::Problem> problems;
+  registers::Problems problems;
   for (const LineResult& result : failed)
-    problems.push_back({result.line, result.reason + (result.reason.empty() ? "" : " ") + result.text()});
+    problems[result.line] = result.reason + (result.reason.empty() ? "" : " ") + result.text();
   return registers::failed_rows(prepared.bytes, prepared.reading, prepared.file, problems);
 }
 

@@ -22,9 +22,6 @@ namespace {
 
 namespace json = boost::json;
 
-/// Error texts by line number.
-using Problems = std::map<std::uint64_t, std::string>;
-
 /// Precedes a cell whose meaning is open, so that the row keeps failing until the user enters the right value.
 constexpr std::string_view kOpenMark = "? ";
 
@@ -160,9 +157,7 @@ std::string failed_objects(std::string_view text, const Problems& problems) {
 }  // namespace
 
 std::string failed_rows(std::string_view bytes, const ReadingOptions& options, const ImportFile& file,
-                        const std::vector<Problem>& problems) {
-  Problems by_line;
-  for (const Problem& problem : problems) by_line[problem.line] = problem.text;
+                        Problems by_line) {
   // A write-off that is alone in a file would pass for a repeat or an edit of a similar one that was accepted.
   const auto is_failed_write_off = [&](const ImportLine& line) {
     return line.action == kWriteOffEvent && by_line.contains(line.number);

@@ -3,23 +3,21 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "node/registers/import_file.h"
 
 namespace kimberlite::registers {
 
-struct Problem {
-  std::uint64_t line{};  ///< line number in the imported file, as in ImportLine::number
-  std::string text;
-};
+/// Error texts by line number in the imported file, as in ImportLine::number.
+using Problems = std::map<std::uint64_t, std::string>;
 
 /// Returns the text of the new file: NDJSON if the input was NDJSON, and CSV otherwise. Each row means what it
 /// meant in the original. A cell whose meaning was unclear begins with "? ". `file` must be the result of
 /// read_import for the same bytes and options.
 std::string failed_rows(std::string_view bytes, const ReadingOptions& options, const ImportFile& file,
-                        const std::vector<Problem>& problems);
+                        Problems by_line);
 
 }  // namespace kimberlite::registers

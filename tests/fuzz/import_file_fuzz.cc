@@ -68,11 +68,11 @@ void check(const std::string& text, const registers::ReadingOptions& options) {
     std::ranges::sort(file->lines, {}, &registers::ImportLine::number);
   registers::assign_ids(*file, "BW", options.rules_version);
   std::uint64_t last = 0;
-  std::vector<registers::Problem> failed;
+  registers::Problems failed;
   for (const registers::ImportLine& line : file->lines) {
     KIMBERLITE_ASSERT(line.number > last && line.last >= line.number, "lines are numbered in order");
     last = line.last;
-    failed.push_back({line.number, "WRONG_STATE"});
+    failed.insert({line.number, "WRONG_STATE"});
     if (line.fault) {
       KIMBERLITE_ASSERT(line.event == nullptr && !line.fault->message.empty(),
                         "an invalid line has an error message and no event");

@@ -4,6 +4,7 @@
 #include <toml++/toml.h>
 
 #include <algorithm>
+#include <boost/json/value_from.hpp>
 #include <set>
 #include <sstream>
 
@@ -357,11 +358,7 @@ json::object register_map_to_json(const RegisterMap& map) {
   json::object columns;
   for (const auto& [name, key] : map.columns) columns[name] = key;
   json::object object{{"event", map.event}, {"columns", std::move(columns)}};
-  for (const AnswerPart& part : answer_parts()) {
-    json::object entries;
-    for (const auto& [name, value] : map.*part.answers) entries[name] = value;
-    object[part.name] = std::move(entries);
-  }
+  for (const AnswerPart& part : answer_parts()) object[part.name] = json::value_from(map.*part.answers);
   return object;
 }
 

@@ -12,13 +12,14 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <exception>
 #include <fstream>
 #include <semaphore>
 
 #include "node/registers/process/reader_request.h"
 #include "proto/base/child_process.h"
+#include "proto/base/files.h"
+#include "proto/base/whole_number.h"
 #include "proto/keys/key_file.h"
 
 namespace kimberlite::registers {
@@ -32,15 +33,6 @@ constexpr std::string_view kReaderArgument = "read-register";
 constexpr int kReaderArguments = 4;
 constexpr std::size_t kMegabyte = 1024 * 1024;
 constexpr std::size_t kReadAtOnceBytes = 64 * 1024;
-
-bool write_all(int descriptor, std::string_view bytes) {
-  while (!bytes.empty()) {
-    const ssize_t written = ::write(descriptor, bytes.data(), bytes.size());
-    if (written < 0 && errno != EINTR) return false;
-    bytes.remove_prefix(static_cast<std::size_t>(std::max<ssize_t>(written, 0)));
-  }
-  return true;
-}
 
 // ------------------------------------------------------------------ parent process
 
@@ -94,12 +86,6 @@ void limit_memory(std::size_t megabytes) {
   std::ofstream("/proc/self/oom_score_adj") << 1'000;
 }
 
-std::size_t argument_number(const char* text) {
-  std::size_t number = 0;
-  std::from_chars(text, text + std::string_view(text).size(), number);
-  return number;
-}
-
 /// Maps standard input, which is a file, into memory. Returns nullopt if that fails, for example at the memory limit.
 std::optional<std::string_view> input_bytes() {
   struct stat status{};
@@ -125,7 +111,7 @@ Result<std::string> run_reader_process(std::string_view request, const ReaderLim
   const int input = ::memfd_create("question", MFD_CLOEXEC);
   const absl::Cleanup close_input = [input] { ::close(input); };
   std::array<int, 2> pipe{-1, -1};
-  if (input < 0 || !write_all(input, request) || ::lseek(input, 0, SEEK_SET) != 0 ||
+  if (input < 0 || !write_to_descriptor(input, {}, request) || ::lseek(input, 0, SEEK_SET) != 0 ||
       ::pipe2(pipe.data(), O_CLOEXEC) != 0)
     return spawn_failed();
   const auto [output, readers_end] = pipe;
@@ -153,8 +139,8 @@ bool is_error_response(std::string_view response) {
 
 std::optional<int> run_as_reader(int argc, char** argv) {
   if (argc != kReaderArguments || argv[1] != kReaderArgument) return std::nullopt;
-  limit_memory(argument_number(argv[2]));
-  const rlim_t seconds = argument_number(argv[3]);
+  limit_memory(parse_whole_number<std::size_t>(argv[2]).value_or(0));
+  const rlim_t seconds = parse_whole_number<std::size_t>(argv[3]).value_or(0);
   const rlimit processor{seconds, seconds + 1};  // the soft limit raises SIGXCPU, which the parent recognizes
   ::setrlimit(RLIMIT_CPU, &processor);
   const rlimit no_files{0, 0};
@@ -162,7 +148,8 @@ std::optional<int> run_as_reader(int argc, char** argv) {
   disable_core_dumps();
   try {
     const auto request = input_bytes();
-    return request && write_all(STDOUT_FILENO, handle_reader_request(*request)) ? EXIT_SUCCESS : EXIT_FAILURE;
+    return request && write_to_descriptor(STDOUT_FILENO, {}, handle_reader_request(*request)) ? EXIT_SUCCESS
+                                                                                              : EXIT_FAILURE;
   } catch (const std::exception&) {
     return EXIT_FAILURE;
   }

@@ -219,13 +219,13 @@ Result<ReadingOptions> options_of(const json::object& request, std::string_view 
   return options;
 }
 
-std::vector<Problem> problems_of(const json::array& list) {
-  std::vector<Problem> problems;
+Problems problems_of(const json::array& list) {
+  Problems problems;
   for (const json::value& one : list) {
     const auto* object = one.if_object();
     const auto* line = object == nullptr ? nullptr : object->if_contains("line");
     if (line != nullptr && line->is_int64())
-      problems.push_back({static_cast<std::uint64_t>(line->get_int64()), text_at(*object, "text")});
+      problems[static_cast<std::uint64_t>(line->get_int64())] = text_at(*object, "text");
   }
   return problems;
 }

@@ -19,14 +19,14 @@ ContinuedCells::ContinuedCells(const Table& table, const SheetReading& reading) 
     columns_.push_back({label, key, event == nullptr ? nullptr : column_field(*event, key)});
   }
   leading_ = static_cast<std::size_t>(
-      std::ranges::find(columns_, event == nullptr ? "action" : kNumberKey, &Column::key) - columns_.begin());
+      std::ranges::find(columns_, event == nullptr ? "action" : kNumberKey, &ReadColumn::key) - columns_.begin());
 }
 
 std::string ContinuedCells::first_column(const Row& row) const {
   if (!cell_text(row, leading_).empty() || is_total_row(row)) return {};
   std::string first;
   for (std::size_t at = 0; at < columns_.size(); ++at) {
-    const auto& [label, key, field] = columns_[at];
+    const auto& [label, key, field, is_detail] = columns_[at];
     const std::string cell = cell_text(row, at);
     if (cell.empty() || (!is_value_key(key) && key != kCancelledKey)) continue;
     if (field != nullptr && (can_sum(field) || field->is_repeated()) && is_figure(cell)) return {};

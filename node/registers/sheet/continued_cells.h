@@ -2,11 +2,11 @@
 // Thread-safe: immutable.
 #pragma once
 
-#include <google/protobuf/descriptor.h>
 #include <string>
 #include <vector>
 
 #include "node/registers/reading.h"
+#include "node/registers/rows/register_columns.h"
 #include "node/registers/sheet/table.h"
 
 namespace kimberlite::registers {
@@ -23,13 +23,8 @@ class ContinuedCells {
   void join(const Row& row, Row& above, Table& table) const;
 
  private:
-  struct Column {
-    std::string label;
-    std::string key;
-    const google::protobuf::FieldDescriptor* field{};  ///< null in an event sheet
-  };
-  std::vector<Column> columns_;
-  std::size_t leading_{};  ///< index of the column that every certificate or event fills in
+  std::vector<ReadColumn> columns_;  ///< without fields in an event sheet
+  std::size_t leading_{};            ///< index of the column that every certificate or event fills in
 };
 
 }  // namespace kimberlite::registers

@@ -1,5 +1,6 @@
 #include "node/registers/sheet/table.h"
 
+#include <absl/strings/str_join.h>
 #include <algorithm>
 #include <array>
 #include <iterator>
@@ -41,12 +42,6 @@ std::optional<char> take_stated_separator(std::string_view& text) {
 bool is_text(const Row& row) {
   return std::ranges::any_of(
       row.cells, [](const std::string& cell) { return cell.find_first_not_of("0123456789 .()") != std::string::npos; });
-}
-
-std::string in_quotes(const std::vector<std::string>& names) {
-  std::string all;
-  for (const std::string& name : names) all += (all.empty() ? "\"" : ", \"") + name + "\"";
-  return all;
 }
 
 /// A candidate for the header row.
@@ -142,11 +137,9 @@ Result<Table> table_of_text(std::string_view text) {
   }
   // A file with broken quotes may fail under its real separator, but parse as a single column under another one. Report
   // the quoting error in that case.
-  if (!header || (fault && !header->has_event_column && header->filled < 2))
-    return std::unexpected(fault.value_or(Error{Reason::BAD_REQUEST, "file", "the file has no row of column headings",
-                                                "Add the headings as the first row."}));
+  if (fault && (!header || (!header->has_event_column && header->filled < 2))) return std::unexpected(*fault);
   TRY_ASSIGN(auto rows, parse_csv(text, separator));
-  auto table = table_of(std::move(rows), *header);
+  auto table = table_of(std::move(rows), header.value_or(Header()));
   if (table) table->separator = separator;
   return table;
 }
@@ -199,11 +192,11 @@ Result<Table> table_of_workbook(std::string_view bytes, const std::string& wante
     header = found;
   }
   if (chosen == nullptr) {
-    return fail(
-        Reason::BAD_REQUEST, "sheet",
-        wanted.empty()
-            ? Explanation("all sheets of this workbook are empty", "Check that it is the right file.")
-            : Explanation("the workbook has no sheet \"" + wanted + "\"", "Choose one of " + in_quotes(visible) + "."));
+    return fail(Reason::BAD_REQUEST, "sheet",
+                wanted.empty()
+                    ? Explanation("all sheets of this workbook are empty", "Check that it is the right file.")
+                    : Explanation("the workbook has no sheet \"" + wanted + "\"",
+                                  "Choose one of \"" + absl::StrJoin(visible, "\", \"") + "\"."));
   }
   const std::string text = text_in_one_column(*chosen);
   auto table = text.empty() ? table_of(std::move(chosen->rows), header) : table_of_text(text);

@@ -290,8 +290,6 @@ void add_fixed_answers(const Table& table, RegisterMap& answers) {
   }
   if (!may_have_value) answers.defaults.emplace("usd", "0");
   if (std::ranges::count(keys, "flow") == 0) answers.defaults.emplace("flow", kProductionFlow);
-  answers.notes.emplace(kEveryName, kIgnore);
-  answers.sheets.emplace(kEveryName, kIgnore);
 }
 
 Result<void> check_statistics_shape(const Table& table, const RegisterMap& known, const std::string& event) {

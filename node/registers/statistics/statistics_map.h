@@ -21,7 +21,7 @@ bool has_flows_in_columns(const Table& table, const RegisterMap& known);
 /// imported without a review of its layout.
 bool has_fixed_headings(const Table& table);
 /// Adds the answers that the fixed format implies: its rows are production, a missing value is zero, and other columns
-/// and notes are ignored unless they mention a unit or a cancellation.
+/// are ignored unless they mention a unit or a cancellation.
 void add_fixed_answers(const Table& table, RegisterMap& answers);
 
 /// Fails with BAD_REQUEST if the table's shape cannot be imported, because it has no periods, a column for each year,

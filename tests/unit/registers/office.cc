@@ -101,9 +101,9 @@ void Office::answer(const std::string& part, const std::string& name, const std:
 }
 
 std::string Office::failed(const std::vector<std::uint64_t>& also) const {
-  std::vector<Problem> problems;
+  Problems problems;
   for (const ImportLine& line : file_.lines)
-    if (line.fault || std::ranges::count(also, line.number) > 0) problems.push_back({line.number, "wrong"});
+    if (line.fault || std::ranges::count(also, line.number) > 0) problems.insert({line.number, "wrong"});
   return failed_rows(bytes_, options, file_, problems);
 }
 

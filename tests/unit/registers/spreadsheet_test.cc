@@ -105,7 +105,7 @@ TEST(Spreadsheet, OtherRowsResolveAmbiguousAmounts) {
 }
 
 /// Returns the file of failed rows for this import.
-std::string rest_of(const std::string& text, ImportFormat format, const std::vector<Problem>& problems) {
+std::string rest_of(const std::string& text, ImportFormat format, const Problems& problems) {
   const ReadingOptions options{.format = format};
   return failed_rows(text, options, *must(read_import(text, options)), problems);
 }
