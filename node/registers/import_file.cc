@@ -22,7 +22,6 @@
 #include "proto/messages/file_kind.h"
 #include "proto/messages/schema.h"
 #include "proto/text/event_countries.h"
-#include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::registers {
@@ -38,13 +37,7 @@ void read_event(ImportLine& line, const Notations& notations, bool of_sheet, Fil
   // An event sheet ignores unknown columns, one of which could have the sources.
   if (line.action == kWriteOffEvent && !of_sheet && line.expect.empty() && !line.fields.contains("sources"))
     line.fields.emplace(kAllocatedKey, true);
-  auto event = event_from_json(line.fields, notations);
-  if (!event) {
-    line.fault = event.error();
-    return;
-  }
-  line.event = std::make_shared<v1::Event>(of_sheet ? with_complete_goods(*event, line.fields) : *std::move(event));
-  field_sets.record_names(line);
+  parse_line_event(line, notations, field_sets, of_sheet);
 }
 
 /// Returns the number of lines that are not blank.

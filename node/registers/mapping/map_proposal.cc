@@ -450,22 +450,16 @@ std::size_t columns_read(const RegisterMap& map) {
   }));
 }
 
-/// Returns the index of the column of certificate numbers, or the number of columns.
-std::size_t number_column(const Table& table, const RegisterMap& map) {
-  const std::vector<std::string> labels = column_labels(table.names);
-  const auto is_number = [&](const std::string& label) { return map.key_of(label) == kNumberKey; };
-  return static_cast<std::size_t>(std::ranges::find_if(labels, is_number) - labels.begin());
-}
-
 /// Returns false if there is no column of certificate numbers, or if it is empty although the table has rows.
 bool has_numbers(const Table& table, const RegisterMap& map) {
-  const std::size_t column = number_column(table, map);
+  const std::size_t column = map.find(column_labels(table.names), kNumberKey);
   return column < table.names.size() && (table.rows.empty() || !ColumnCells(table.rows, column, {}).example().empty());
 }
 
 /// Returns the code of the country that issued the table's first certificate, or "".
 std::string first_exporter(const Table& table, const RegisterMap& map, const ParticipantNames& participants) {
-  const std::string example = ColumnCells(table.rows, number_column(table, map), participants).certificate();
+  const std::string example =
+      ColumnCells(table.rows, map.find(column_labels(table.names), kNumberKey), participants).certificate();
   return country_of(example.substr(0, 2), participants).value_or(Country()).code;
 }
 

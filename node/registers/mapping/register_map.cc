@@ -242,6 +242,11 @@ std::string RegisterMap::key_of(std::string_view column) const {
   return found == columns.end() ? std::string() : found->second;
 }
 
+std::size_t RegisterMap::find(const std::vector<std::string>& labels, std::string_view key) const {
+  const auto found = std::ranges::find(labels, key, [&](const std::string& label) { return key_of(label); });
+  return static_cast<std::size_t>(found - labels.begin());
+}
+
 bool RegisterMap::has_column(std::string_view column) const {
   return std::ranges::any_of(columns, [&](const auto& one) { return one.first == column; });
 }

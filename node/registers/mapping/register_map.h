@@ -79,6 +79,8 @@ struct RegisterMap {
   [[nodiscard]] std::vector<std::string> missing() const;
   /// Returns the field key of a column, or an empty string if the column is ignored or unknown.
   [[nodiscard]] std::string key_of(std::string_view column) const;
+  /// Returns the index of the first of a table's `labels` that has this key, or their number.
+  [[nodiscard]] std::size_t find(const std::vector<std::string>& labels, std::string_view key) const;
   [[nodiscard]] bool has_column(std::string_view column) const;
   /// Returns true if a column has this key.
   [[nodiscard]] bool has_key(std::string_view key) const;

@@ -16,6 +16,7 @@
 #include "proto/messages/schema.h"
 #include "proto/text/bare_entries.h"
 #include "proto/text/csv_writer.h"
+#include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 #include "proto/text/typed_value.h"
 
@@ -161,14 +162,19 @@ std::string english_choice(const FieldDescriptor& field, const std::string& cell
   return is_word(Word::kProduction, cell) && !begins_with_word(Word::kNo, cell) ? "production" : cell;
 }
 
-v1::Event with_complete_goods(const v1::Event& event, const json::object& fields) {
-  const auto content = open_event(event);
-  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
-  message->CopyFrom(*content->message);
-  for (const auto& [name, value] : fields)
-    if (const auto* list = is_bare_entry(value) ? field_named(*content->kind->type, name) : nullptr)
-      fill_only_entry(*message, list->name());
-  return make_event(*message);
+void parse_line_event(ImportLine& line, const Notations& notations, FilledFieldSets& field_sets, bool of_sheet) {
+  const auto event = event_from_json(line.fields, notations);
+  if (!event) return reject_line(line, event.error());
+  line.event = std::make_shared<v1::Event>(*event);
+  if (const auto content = open_event(*event); content && of_sheet) {
+    const std::unique_ptr<google::protobuf::Message> message(content->message->New());
+    message->CopyFrom(*content->message);
+    for (const auto& [name, value] : line.fields)
+      if (const auto* list = is_bare_entry(value) ? field_named(*content->kind->type, name) : nullptr)
+        fill_only_entry(*message, list->name());
+    *line.event = make_event(*message);
+  }
+  field_sets.record_names(line);
 }
 
 }  // namespace kimberlite::registers

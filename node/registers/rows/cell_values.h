@@ -10,12 +10,10 @@
 #include <string_view>
 
 #include "node/registers/grid.h"
+#include "node/registers/import_line.h"
 #include "proto/base/error.h"
 #include "proto/text/countries.h"
-
-namespace kimberlite::v1 {
-class Event;
-}
+#include "proto/text/notations.h"
 
 namespace kimberlite::registers {
 
@@ -49,8 +47,8 @@ std::optional<Country> known_country_of(std::string_view text, const Participant
 /// Returns the name of the value of an enum field for which the cell has a known translation, or else the cell.
 std::string english_choice(const google::protobuf::FieldDescriptor& field, const std::string& cell);
 
-/// Returns a copy of the event, which was parsed from `fields`. If its goods are a single HS code without amounts, that
-/// entry gets the event's total carats and dollars.
-v1::Event with_complete_goods(const v1::Event& event, const boost::json::object& fields);
+/// Parses `line.fields` into `line.event`, or sets `line.fault`. In a sheet, goods that are a single HS code without
+/// amounts get the event's total carats and dollars.
+void parse_line_event(ImportLine& line, const Notations& notations, FilledFieldSets& field_sets, bool of_sheet = true);
 
 }  // namespace kimberlite::registers

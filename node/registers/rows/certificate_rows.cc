@@ -22,7 +22,7 @@
 #include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"
 #include "proto/text/event_countries.h"
-#include "proto/text/event_json.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::registers {
 
@@ -324,13 +324,8 @@ void CertificateRows::read_printed(RowFields& fields) {
 }
 
 void CertificateRows::read_event(ImportLine& line) {
-  auto event = event_from_json(line.fields, columns_.notations());
-  if (!event) {
-    line.fault = event.error();
-    return;
-  }
-  line.event = std::make_shared<v1::Event>(with_complete_goods(*event, line.fields));
-  field_sets_.record_names(line);
+  parse_line_event(line, columns_.notations(), field_sets_);
+  if (!line.event) return;
   if (std::string notice = normalize_countries(participants_, *line.event); !notice.empty())
     reading_.notices.insert(std::move(notice));
 }

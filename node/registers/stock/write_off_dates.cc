@@ -87,12 +87,7 @@ std::string month_end_in_titles(const Table& table, const SheetReading& reading)
 
 void date_monthly_rows(Table& table, SheetReading& reading) {
   const std::vector<std::string> labels = column_labels(table.names);
-  const auto column_of = [&](std::string_view key) {
-    const auto found =
-        std::ranges::find_if(labels, [&](const auto& label) { return reading.map.key_of(label) == key; });
-    return static_cast<std::size_t>(found - labels.begin());
-  };
-  const std::size_t column = column_of(kWriteOffDateKey);
+  const std::size_t column = reading.map.find(labels, kWriteOffDateKey);
   if (column == labels.size()) {
     const std::string day = month_end_in_titles(table, reading);
     if (day.empty() || reading.map.has_key(kUndecidedKey) || reading.map.has_column(kTitleMonthLabel)) return;
@@ -104,7 +99,7 @@ void date_monthly_rows(Table& table, SheetReading& reading) {
     }
     return;
   }
-  const std::size_t years = column_of("year");
+  const std::size_t years = reading.map.find(labels, "year");
   const bool is_under_month = !statistics_key_of(labels[column]).empty() || labels[column] == kTitleMonthLabel;
   for (Row& row : table.rows) {
     const std::string day = month_end_in(cell_text(row, column), cell_text(row, years), is_under_month);

@@ -28,7 +28,6 @@
 #include "node/registers/stock/write_off_map.h"
 #include "proto/base/utf8.h"
 #include "proto/messages/schema.h"
-#include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::registers {
@@ -133,15 +132,8 @@ class WriteOffReader {
     ValueMarks marks;
     for (const std::string& key : write_off_keys()) keep_first(read_cell(key, value_of(row, key, marks), line, marks));
     keep_first(companies_.name_in_causes(line.fields));
-    if (line.fault) return line;
-    auto event = event_from_json(line.fields, columns_.notations());
-    if (!event) {
-      line.fault = event.error();
-      return line;
-    }
-    line.event = std::make_shared<v1::Event>(with_complete_goods(*event, line.fields));
-    shared_.record_names(line);
-    shared_.record_marks(line, std::move(marks));
+    if (!line.fault) parse_line_event(line, columns_.notations(), shared_);
+    if (line.event) shared_.record_marks(line, std::move(marks));
     return line;
   }
 
