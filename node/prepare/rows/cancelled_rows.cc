@@ -37,19 +37,14 @@ std::optional<EventWarning> cancelled_row_warning(const StateReader& state, cons
                      number, " --cause REASON`.")};
   }
   if (!facts::is_in_phase(*certificate, {facts::kUnderWay, facts::kReceived})) return std::nullopt;
-  if (facts::is_in_force(state, RulesFeature::kCorrections))
-    return EventWarning{
-        "cancelled_shipped",
-        {{"number", number}},
-        absl::StrCat(number,
-                     " is cancelled in your file, but the ledger shows that its goods were shipped. Check the "
-                     "number. If they never left, run `kimberlite correct cancel ",
-                     number, " --cause REASON`.")};
-  return EventWarning{"cancelled_shipped",
-                      {{"number", number}},
-                      absl::StrCat(number,
-                                   " is cancelled in your file, but the ledger shows that its goods were shipped. "
-                                   "Check the number. If it is right, contact the importer.")};
+  const std::string remedy = facts::is_in_force(state, RulesFeature::kCorrections)
+                                 ? "If they never left, run `kimberlite correct cancel " + number + " --cause REASON`."
+                                 : "If it is right, contact the importer.";
+  return EventWarning{
+      "cancelled_shipped",
+      {{"number", number}},
+      number + " is cancelled in your file, but the ledger shows that its goods were shipped. Check the number. " +
+          remedy};
 }
 
 }  // namespace kimberlite::prepare

@@ -23,7 +23,6 @@
 namespace kimberlite::registers {
 namespace {
 
-namespace json = boost::json;
 using google::protobuf::FieldDescriptor;
 
 /// The events other than kIssueEvent that a register can hold, the most likely first.
@@ -165,7 +164,7 @@ class Proposer {
         "column only, \"declared_carats\" for the weight on the printed certificate, and \"\" for the others.";
     for (ProposedColumn* column : weights) {
       if (is_chosen && known_.key_of(column->label) == "carats") continue;
-      ask(*column, "received_weight", {}, text, choices_for("carats"));
+      ask(*column, "received_weight", text, choices_for("carats"));
     }
     if (!is_chosen || !known_.has_key("carats")) std::erase(unassigned_, field);
   }
@@ -270,9 +269,7 @@ class Proposer {
       for (std::size_t at = 1; at < candidates.size(); ++at) settle(*candidates[at], "");
       return;
     }
-    for (ProposedColumn* column : candidates)
-      ask(*column, "two_columns", {{"field", key}},
-          "Several columns could be the field \"" + key + "\". Is this column the right one?", choices_for(key));
+    for (ProposedColumn* column : candidates) ask(*column, two_columns_question(column->label, key, choices_for(key)));
     std::erase(unassigned_, &field);
   }
 
@@ -353,9 +350,8 @@ class Proposer {
     }
   }
 
-  void ask(ProposedColumn& column, std::string_view why, json::object values, std::string text,
-           std::vector<std::string> choices) {
-    ask(column, {"columns", column.label, why, std::move(values), std::move(text), std::move(choices), true});
+  void ask(ProposedColumn& column, std::string_view why, std::string text, std::vector<std::string> choices) {
+    ask(column, {"columns", column.label, why, {}, std::move(text), std::move(choices), true});
   }
 
   void ask(ProposedColumn& column, Question question) {
@@ -403,7 +399,7 @@ class Proposer {
       const auto ask_which = [&](std::string_view why, std::string_view what, std::vector<std::string> choices) {
         if (choices.empty() || column.settled) return;
         choices.emplace_back("");
-        ask(column, why, {},
+        ask(column, why,
             "This column contains " + std::string(what) +
                 ", but its heading names no field. Which field is it, if any?",
             std::move(choices));
@@ -542,6 +538,11 @@ Question other_unit_question(const std::string& label, const std::string& unit, 
               "unit is already right.",
           {"", key},
           true};
+}
+
+Question two_columns_question(const std::string& label, const std::string& key, std::vector<std::string> choices) {
+  const std::string text = "Several columns could be the field \"" + key + "\". Is this column the right one?";
+  return {"columns", label, "two_columns", {{"field", key}}, text, std::move(choices), true};
 }
 
 std::string template_text() {

@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/reading.h"
@@ -37,6 +38,9 @@ std::string opposite_event(const Table& table, const RegisterMap& known, const P
 
 /// Returns the question about a column whose heading names another unit than the field `key` has.
 Question other_unit_question(const std::string& label, const std::string& unit, const std::string& key);
+
+/// Returns the question about one of several columns that could hold the field `key`.
+Question two_columns_question(const std::string& label, const std::string& key, std::vector<std::string> choices);
 
 /// Returns an empty register as CSV, which an office fills in with one row per certificate.
 std::string template_text();

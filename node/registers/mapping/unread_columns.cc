@@ -53,6 +53,12 @@ struct ColumnContent {
   std::string other_unit;    ///< the first cell that names a unit that the ledger does not use
 };
 
+/// Returns a blocking question about a column that has cells such as `example`.
+Question cells_question(const std::string& label, std::string_view why, const std::string& example, std::string text,
+                        std::vector<std::string> choices) {
+  return {"columns", label, why, {{"text", example}}, std::move(text), std::move(choices), true};
+}
+
 class UnreadColumns {
  public:
   UnreadColumns(const Table& table, const ParticipantNames& participants, SheetReading& reading)
@@ -209,26 +215,19 @@ class UnreadColumns {
     const bool is_marked = !content.cancellation.empty() || (is_answer && mentions_cancellation(label));
     if (is_marked && reading_.map.event != kVoidEvent) {
       const std::string example = excerpt_of(content.cancellation.empty() ? content.first : content.cancellation);
-      return Question{"columns",
-                      label,
-                      "unread_cancelled",
-                      {{"text", example}},
-                      "This column may mark rows that must not be imported, with cells such as \"" + example +
-                          "\". Answer \"cancelled\" to skip such rows, or \"\" to import them.",
-                      {std::string(kCancelledKey), ""},
-                      true};
+      return cells_question(label, "unread_cancelled", example,
+                            "This column may mark rows that must not be imported, with cells such as \"" + example +
+                                "\". Answer \"cancelled\" to skip such rows, or \"\" to import them.",
+                            {std::string(kCancelledKey), ""});
     }
     if (content.other_unit.empty()) return std::nullopt;
     const std::string example = excerpt_of(content.other_unit);
-    return Question{"columns",
-                    label,
-                    "unread_unit",
-                    {{"text", example}},
-                    "This column names the unit \"" + example +
-                        "\", but amounts are read as carats and US dollars. Answer \"unit\" to reject the rows in "
-                        "other units, or \"\" if the column does not refer to the imported amounts.",
-                    {std::string(kUnitKey), ""},
-                    true};
+    return cells_question(
+        label, "unread_unit", example,
+        "This column names the unit \"" + example +
+            "\", but amounts are read as carats and US dollars. Answer \"unit\" to reject the rows in "
+            "other units, or \"\" if the column does not refer to the imported amounts.",
+        {std::string(kUnitKey), ""});
   }
 
   /// Returns true if another column has a figure of the same flow as the key, such as "exports_usd".
@@ -300,29 +299,23 @@ class UnreadColumns {
          contains_word(Word::kStatus, labels_[column])) &&
         !is_figure(content.first)) {
       const std::string text = excerpt_of(content.first);
-      return {"columns",
-              labels_[column],
-              "constant_column",
-              {{"text", text}},
-              "Every row says \"" + text +
-                  "\" in this column, which would not be imported. Answer \"\" if that does not change what the rows "
-                  "mean, or choose what the column holds.",
-              choices_for(column, content),
-              true};
+      return cells_question(
+          labels_[column], "constant_column", text,
+          "Every row says \"" + text +
+              "\" in this column, which would not be imported. Answer \"\" if that does not change what the rows "
+              "mean, or choose what the column holds.",
+          choices_for(column, content));
     }
     const auto differs = std::ranges::find_if(content.texts, [&](const std::string& text) {
       return before.substr(before.find(' ') + 1) != excerpt_of(text);
     });
     const std::string example = excerpt_of(before.empty() || differs == content.texts.end() ? content.first : *differs);
-    return {"columns",
-            labels_[column],
-            before.empty() ? "unread_column" : "changed_column",
-            {{"text", example}},
-            (before.empty() ? "This column would not be imported. It has cells such as \""
-                            : "This column was ignored (" + printable(before) + "), but now it has cells such as \"") +
-                example + "\". Answer \"\" to ignore it from now on, or choose what it holds.",
-            choices_for(column, content),
-            true};
+    return cells_question(
+        labels_[column], before.empty() ? "unread_column" : "changed_column", example,
+        (before.empty() ? "This column would not be imported. It has cells such as \""
+                        : "This column was ignored (" + printable(before) + "), but now it has cells such as \"") +
+            example + "\". Answer \"\" to ignore it from now on, or choose what it holds.",
+        choices_for(column, content));
   }
 
   const Table& table_;

@@ -50,33 +50,19 @@ bool has_cancelled_status(const Row& row, const std::string& label, const std::s
   return true;
 }
 
-bool is_skipped_as_struck(const Row& row, SheetReading& reading) {
-  const std::string_view answer = answer_in(reading.map.rows, kStruckRows);
-  if (!answer.empty()) return answer != kImport;
-  reading.ask({"rows",
-               std::string(kStruckRows),
-               "struck_rows",
-               {{"line", row.line}},
-               "Text on line " + std::to_string(row.line) +
-                   " is struck through. Should rows with such text be skipped as cancelled, or imported as they are?",
-               {std::string(kSkip), std::string(kImport)},
-               true});
-  return true;
-}
-
-bool is_skipped_as_hidden(const Row& row, SheetReading& reading) {
-  const std::string_view answer = answer_in(reading.map.rows, kHiddenRows);
-  if (answer == kImport) reading.notices.insert("The workbook has hidden rows, which are imported, as you chose");
-  if (!answer.empty()) return answer != kImport;
-  reading.ask({"rows",
-               std::string(kHiddenRows),
-               "hidden_rows",
-               {{"line", row.line}},
-               "The workbook hides line " + std::to_string(row.line) +
-                   ", or filters it out. Should such rows be skipped or imported?",
-               {std::string(kSkip), std::string(kImport)},
-               true});
-  return true;
+/// Returns true unless the user chose to import such `rows`. Asks if the user has not chosen yet.
+bool skips_such_rows(const Row& row, std::string_view rows, std::string_view why, std::string text,
+                     SheetReading& reading) {
+  const std::string_view answer = answer_in(reading.map.rows, rows);
+  if (answer.empty())
+    reading.ask({"rows",
+                 std::string(rows),
+                 why,
+                 {{"line", row.line}},
+                 std::move(text),
+                 {std::string(kSkip), std::string(kImport)},
+                 true});
+  return answer != kImport;
 }
 
 bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReading& reading) {
@@ -92,14 +78,23 @@ bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReadi
   if (number.contains(' ') &&
       (is_word(Word::kCancelled, words_before_number(number)) || is_word(Word::kUnissued, words_before_number(number))))
     return true;
-  return row.struck && is_skipped_as_struck(row, reading);
+  if (!row.struck) return false;
+  const std::string text =
+      "Text on line " + std::to_string(row.line) +
+      " is struck through. Should rows with such text be skipped as cancelled, or imported as they are?";
+  return skips_such_rows(row, kStruckRows, "struck_rows", text, reading);
 }
 
 }  // namespace
 
 std::string_view reason_to_skip(const Row& row, const RegisterColumns& columns, SheetReading& reading) {
   if (is_cancelled_row(row, columns, reading)) return "cancelled";
-  return row.hidden && is_skipped_as_hidden(row, reading) ? kHiddenRows : std::string_view();
+  if (!row.hidden) return {};
+  const std::string text = "The workbook hides line " + std::to_string(row.line) +
+                           ", or filters it out. Should such rows be skipped or imported?";
+  if (skips_such_rows(row, kHiddenRows, "hidden_rows", text, reading)) return kHiddenRows;
+  reading.notices.insert("The workbook has hidden rows, which are imported, as you chose");
+  return {};
 }
 
 std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) {
@@ -133,23 +128,13 @@ std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) 
 }
 
 void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading, bool may_be_pending) {
-  if (may_be_pending) {
-    return reading.ask({"empty",
-                        label,
-                        "empty_cells",
-                        {},
-                        "Some dates in this column are empty. Answer \"skip\" if those goods have not left or arrived "
-                        "yet, \"above\" to repeat the date above, or \"none\" if it is today.",
-                        {std::string(kSkip), "above", "none"},
-                        blocking});
-  }
-  reading.ask({"empty",
-               label,
-               "empty_cells",
-               {},
-               "Some cells in this column are empty. Do they repeat the value above, or have no value?",
-               {"above", "none"},
-               blocking});
+  Question question{"empty", label, "empty_cells", {}, {}, {"above", "none"}, blocking};
+  question.text = may_be_pending
+                      ? "Some dates in this column are empty. Answer \"skip\" if those goods have not left or arrived "
+                        "yet, \"above\" to repeat the date above, or \"none\" if it is today."
+                      : "Some cells in this column are empty. Do they repeat the value above, or have no value?";
+  if (may_be_pending) question.choices.emplace(question.choices.begin(), kSkip);
+  reading.ask(std::move(question));
 }
 
 std::optional<Error> empty_measurement_fault(const ReadColumn& column, std::uint64_t line, SheetReading& reading) {
@@ -194,28 +179,17 @@ Error unknown_value(const ReadColumn& column, const std::string& cell, std::stri
     return what == "unknown_country" && (answer.first == cell || answer.second == cell) && !is_about_company &&
            !known_country_of(answer.second, {});
   });
+  Question question{"values", cell, what, {{"field", column.key}}};
+  question.text =
+      "\"" + excerpt_of(cell) + "\" is not a valid value for " + column.key + ". Which code does it stand for?";
   if (refused != answers.end()) {
-    reading.ask(
-        {"values",
-         refused->first,
-         what,
-         {{"field", column.key}, {"refused", refused->second}},
-         "The answer \"" + excerpt_of(refused->second) + "\" is not a country. Which country does this text stand for?",
-         {},
-         false},
-        kUnknownCodesMax);
+    question.name = refused->first;
+    question.values["refused"] = refused->second;
+    question.text =
+        "The answer \"" + excerpt_of(refused->second) + "\" is not a country. Which country does this text stand for?";
     answers.erase(refused);
-  } else if (is_utf8(cell)) {
-    reading.ask(
-        {"values",
-         cell,
-         what,
-         {{"field", column.key}},
-         "\"" + excerpt_of(cell) + "\" is not a valid value for " + column.key + ". Which code does it stand for?",
-         {},
-         false},
-        kUnknownCodesMax);
   }
+  if (is_utf8(question.name)) reading.ask(std::move(question), kUnknownCodesMax);
   if (what == "unknown_country")
     return {Reason::FIELD_OUT_OF_RANGE, column.key,
             quoted_excerpt(cell) + " is not a known country name or code in the scheme",

@@ -95,13 +95,7 @@ void assign_write_off_key(const std::string& key, const std::vector<std::string>
     else if (candidates.size() == 1)
       assigned = key;
     else
-      reading.ask({"columns",
-                   label,
-                   "two_columns",
-                   {{"field", key}},
-                   absl::StrCat("Several columns could be the field \"", key, "\". Is this column the right one?"),
-                   {key, ""},
-                   true});
+      reading.ask(two_columns_question(label, key, {key, ""}));
   }
 }
 
