@@ -215,6 +215,7 @@ void print_documents_notice(const Context& context, const ImportFile& file) {
 ImportReport run_import(const Context& context, const ImportArguments& arguments, ImportFile& file,
                         const GenesisDocument& genesis, LedgerBackend& backend, const ClientConfig& config,
                         ImportJournal& journal, const v1::GetStatusResponse& status) {
+  registers::assign_ids(file, arguments.options.default_actor, status.rules(), has_confidential_values(genesis));
   Wallet wallet(keys_folder(context));
   const auto admitted = generate_admission_keys(file, arguments.options, wallet, !arguments.check_only);
   if (!admitted) return {.stopped_by = admitted.error()};
@@ -267,22 +268,18 @@ Result<ImportReport> run_check(const Context& context, ImportArguments arguments
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return check_without_ledger(context, arguments, prepared, genesis, genesis.error().to_string());
   complete_lines(prepared.file, *genesis, arguments.options.default_actor, context.options.home);
-  const auto config = load_client_config(context.options);
-  if (!config) return std::unexpected(config.error());
+  TRY_ASSIGN(const auto config, load_client_config(context.options));
   std::optional<NodeAddress> responding_node;
-  const auto status = status_for(context, *config, prepared, &responding_node);
+  const auto status = status_for(context, config, prepared, &responding_node);
   if (!status) return check_without_ledger(context, arguments, prepared, genesis, status.error().to_string());
   if (status->rules() > ledger::newest_supported_rules_version())
     return check_without_ledger(context, arguments, prepared, genesis,
                                 "this program does not support the network's rules version. Upgrade kimberlite.");
-  auto journal = open_journal(context, arguments, prepared.file, *genesis);
-  if (!journal) return std::unexpected(journal.error());
-  registers::assign_ids(prepared.file, arguments.options.default_actor, status->rules(),
-                        has_confidential_values(*genesis));
+  TRY_ASSIGN(auto journal, open_journal(context, arguments, prepared.file, *genesis));
   NodeClient node(*responding_node, context.timeout_ms());
   DryRunLedger dry_run(node, *genesis, *status);
   arguments.options.pace = 0;
-  ImportReport outcome = run_import(context, arguments, prepared.file, *genesis, dry_run, *config, *journal, *status);
+  ImportReport outcome = run_import(context, arguments, prepared.file, *genesis, dry_run, config, journal, *status);
   if (outcome.stopped_by) return std::unexpected(*outcome.stopped_by);
   return as_check(std::move(outcome));
 }
@@ -338,8 +335,6 @@ CommandResult send_import(const Context& context, const ImportArguments& argumen
   complete_lines(prepared.file, genesis, arguments.options.default_actor, context.options.home);
   TRY_ASSIGN(auto journal, open_journal(context, arguments, prepared.file, genesis));
   TRY_ASSIGN(const auto status, status_for(context, config, prepared));
-  registers::assign_ids(prepared.file, arguments.options.default_actor, status.rules(),
-                        has_confidential_values(genesis));
   Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err);
   ImportedNames names;
   ImportArguments sending = arguments;

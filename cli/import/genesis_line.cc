@@ -13,16 +13,11 @@ namespace json = boost::json;
 
 constexpr std::string_view kLotAction = "lot.open";
 
-/// The result of looking up an entry in the genesis document, with its fields as JSON.
-struct Entry {
-  json::object fields;
-  bool found = false;
-};
-
+/// Returns the fields of an entry in the genesis document.
 template <typename List, typename Is>
-Entry entry_of(const List& list, Is is) {
+std::optional<json::object> entry_of(const List& list, Is is) {
   const auto found = std::find_if(list.begin(), list.end(), is);
-  return found == list.end() ? Entry{} : Entry{message_to_json(*found), true};
+  return found == list.end() ? std::nullopt : std::optional(message_to_json(*found));
 }
 
 std::string words_at(const json::object& object, std::string_view key) {
@@ -42,16 +37,16 @@ bool is_genesis_line(const registers::ImportLine& line) {
 }
 
 std::optional<std::string> genesis_difference(const registers::ImportLine& line, const v1::Genesis& genesis) {
-  Entry entry;
+  std::optional<json::object> entry;
   const auto named = [&](std::string_view key) { return words_at(line.fields, key); };
   if (line.action == "roll.admit") {
     entry = entry_of(genesis.participants(), [&](const auto& p) { return p.code() == named("code"); });
     const auto prefix = entry_of(genesis.prefixes(), [&](const auto& p) {
       return p.prefix() == named("prefix") && p.participant() == named("code");
     });
-    entry.fields["prefix"] = prefix.found ? named("prefix") : std::string();
+    if (entry) (*entry)["prefix"] = prefix ? named("prefix") : std::string();
   } else if (line.action == "chair.set") {
-    entry = {message_to_json(genesis.chair()), true};
+    entry = message_to_json(genesis.chair());
   } else if (line.action == "measure.impose") {
     entry = entry_of(genesis.measures(), [&](const auto& m) { return m.id() == named("id"); });
   } else if (line.action == kLotAction) {
@@ -60,10 +55,10 @@ std::optional<std::string> genesis_difference(const registers::ImportLine& line,
   } else {
     return "a genesis document cannot contain " + line.action + " records";
   }
-  if (!entry.found) return "this record is not in the genesis document";
+  if (!entry) return "this record is not in the genesis document";
   for (const auto& [key, value] : line.fields) {
     if (key == "seq" || key == "t" || key == "actor" || key == "action" || key == "expect" || key == "reason") continue;
-    const std::string here = words_at(entry.fields, document_key(key));
+    const std::string here = words_at(*entry, document_key(key));
     if (here != json_text(value)) {
       return std::string(key) + " is \"" + here + "\" in the genesis document, but \"" + json_text(value) +
              "\" in the file";

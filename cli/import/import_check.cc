@@ -140,13 +140,9 @@ ImportReport check_lines_offline(const ImportFile& file, const ImportOptions& op
       paper_prefixes.insert(event_certificate_number(*line.event).substr(0, 2));
     if (!options.selects(line.number)) continue;
     const bool is_event = line.event || line.fault || is_genesis_line(line);
-    std::optional<Error> fault =
-        is_event ? shape_fault(line, options.party_of(line), paper_prefixes)
-                 : Error{Reason::BAD_REQUEST, "action",
-                         line.action.empty()
-                             ? Explanation("the row does not name an event",
-                                           "Enter one, such as cert.ship, in the event column.")
-                             : Explanation("this event is unknown", "Run `kimberlite help events` for a list.")};
+    std::optional<Error> fault = is_event ? shape_fault(line, options.party_of(line), paper_prefixes)
+                                          : Error{Reason::BAD_REQUEST, "action", "this event is unknown",
+                                                  "Run `kimberlite help events` for a list."};
     const bool is_sound = !fault;
     if (is_sound && signers != nullptr) fault = key_fault(*signers, line, options.party_of(line));
     if (!fault && line.event) add_uncompleted(line, options.party_of(line), check.review);

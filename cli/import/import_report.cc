@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <absl/strings/str_join.h>
+#include <array>
 #include <deque>
 
 #include "cli/terminal/table.h"
@@ -25,26 +26,25 @@ std::string tenths(double seconds) {
   return std::to_string(whole / 10) + "." + std::to_string(whole % 10);
 }
 
+struct OutcomeKind {
+  std::string_view text;
+  std::uint64_t ImportReport::* count;  ///< null if the lines are counted by action or by party
+};
+/// In the order of LineOutcome.
+constexpr auto kOutcomeKinds = std::to_array<OutcomeKind>({
+    {"accepted", &ImportReport::accepted},
+    {"refused", &ImportReport::refused},
+    {"in the genesis document", &ImportReport::in_genesis},
+    {"not understood", nullptr},
+    {"no key to sign with", nullptr},
+    {"recorded, on hold", &ImportReport::held},
+    {"stopped", &ImportReport::stopped},
+    {"accepted, not in effect", &ImportReport::not_in_effect},
+});
+
 std::string outcome_text(const LineResult& result) {
-  switch (result.outcome) {
-    case LineOutcome::kAccepted:
-      return "accepted";
-    case LineOutcome::kRefused:
-      return "refused " + result.reason;
-    case LineOutcome::kInGenesis:
-      return "in the genesis document";
-    case LineOutcome::kNotUnderstood:
-      return "not understood";
-    case LineOutcome::kNoKey:
-      return "no key to sign with";
-    case LineOutcome::kHeld:
-      return "recorded, on hold";
-    case LineOutcome::kStopped:
-      return "stopped";
-    case LineOutcome::kNotInEffect:
-      return "accepted, not in effect";
-  }
-  return {};
+  const std::string text(kOutcomeKinds.at(static_cast<std::size_t>(result.outcome)).text);
+  return result.outcome == LineOutcome::kRefused ? text + " " + result.reason : text;
 }
 
 void print_omitted_count(std::size_t lines, std::ostream& out) {
@@ -192,33 +192,10 @@ void ImportReport::add(LineResult result) {
                         (result.resumed || result.on_ledger);
   accepted_before += (is_known || result.outcome == LineOutcome::kInGenesis) && !result.differs ? 1 : 0;
   ++lines;
-  switch (result.outcome) {
-    case LineOutcome::kAccepted:
-      ++accepted;
-      new_rows += is_known ? 0 : 1;
-      break;
-    case LineOutcome::kRefused:
-      ++refused;
-      break;
-    case LineOutcome::kInGenesis:
-      ++in_genesis;
-      break;
-    case LineOutcome::kNotUnderstood:
-      ++not_understood[result.action];
-      break;
-    case LineOutcome::kNoKey:
-      ++without_key[result.party];
-      break;
-    case LineOutcome::kHeld:
-      ++held;
-      break;
-    case LineOutcome::kStopped:
-      ++stopped;
-      break;
-    case LineOutcome::kNotInEffect:
-      ++not_in_effect;
-      break;
-  }
+  if (const auto count = kOutcomeKinds.at(static_cast<std::size_t>(result.outcome)).count) ++(this->*count);
+  if (result.outcome == LineOutcome::kAccepted && !is_known) ++new_rows;
+  if (result.outcome == LineOutcome::kNotUnderstood) ++not_understood[result.action];
+  if (result.outcome == LineOutcome::kNoKey) ++without_key[result.party];
   const bool unsent = result.outcome == LineOutcome::kNotUnderstood || result.outcome == LineOutcome::kNoKey;
   left_out += unsent && !result.differs ? 1 : 0;
   if (result.outcome != LineOutcome::kStopped) result.advice.stops.clear();

@@ -148,20 +148,19 @@ class RowJoiner {
         sums[field] = number(into_, *field) + number(more_, *field);
     }
     // MergeFrom fills in the fields that the first row omitted, and appends to its lists.
-    Message* const into = &into_;
-    into->MergeFrom(more_);
+    into_.MergeFrom(more_);
     if (goods_ != nullptr && entries(more_) > 0) join_equal_goods();
     if (const FieldDescriptor* origins = type.FindFieldByName("origins")) {
-      const auto list = into->GetReflection()->GetRepeatedFieldRef<std::string>(*into, origins);
+      const auto list = into_.GetReflection()->GetRepeatedFieldRef<std::string>(into_, origins);
       const std::set<std::string> distinct(list.begin(), list.end());
-      into->GetReflection()->ClearField(into, origins);
-      for (const std::string& origin : distinct) into->GetReflection()->AddString(into, origins, origin);
+      into_.GetReflection()->ClearField(&into_, origins);
+      for (const std::string& origin : distinct) into_.GetReflection()->AddString(&into_, origins, origin);
     }
     for (const auto& [field, sum] : sums)
       if (field->cpp_type() == FieldDescriptor::CPPTYPE_UINT32)
-        into->GetReflection()->SetUInt32(into, field, static_cast<std::uint32_t>(sum));
+        into_.GetReflection()->SetUInt32(&into_, field, static_cast<std::uint32_t>(sum));
       else
-        into->GetReflection()->SetInt64(into, field, sum);
+        into_.GetReflection()->SetInt64(&into_, field, sum);
   }
 
   Message& into_;
