@@ -26,7 +26,6 @@
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/dry_run.h"
 #include "node/prepare/request/completion_request.h"
-#include "node/prepare/seals.h"
 #include "node/prepare/warnings/document_warnings.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
@@ -242,8 +241,6 @@ Result<SignedEvent> sign_draft(EventSession& session, EventDraft& draft) {
       return prefetch_draft(node, event_certificate_number(event), signer.party, event.certificate_issue().importer());
     });
   TRY(begin_confidential(session, signer.party, event));
-  // Offline, the review knows only the rules version of the genesis document, and not that of --rules.
-  prepare::mark_omitted_seals(event, draft.typed, session.rules_version);
   const AttachNetwork network{session.ledger_time,
                               session.assumes_rules() ? std::nullopt : std::optional(session.rules_version),
                               !session.status};
