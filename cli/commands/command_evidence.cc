@@ -14,11 +14,11 @@
 
 #include "cli/commands/commands.h"
 #include "cli/commands/evidence_proof.h"
-#include "cli/home/signer_choice.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/client.h"
 #include "cli/nodes/submitter.h"
 #include "cli/recovery/conflict_report.h"
+#include "cli/signing/signers.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/consensus.pb.h"
@@ -139,14 +139,14 @@ Result<void> report_proven(const Context& context, const ClientConfig& config, c
   TRY_ASSIGN(const auto status, status_of_any_node(config, context.timeout_ms()));
   const TimeMs not_after{status.ledger_time_ms() + kNotAfterMs};
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
-  SignerChoice choice(wallet, genesis);
+  Signers signers(wallet, genesis, nullptr);
   Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err);
   std::set<std::string> keys;
   for (auto& [bytes, evidence] : all.pairs) {
     if (!evidence.fault.empty() || !keys.insert(evidence.pair.node_key()).second) continue;
     v1::Event event;
     *event.mutable_evidence_report()->mutable_pair() = evidence.pair;
-    TRY_ASSIGN(const auto signer, choice.choose(arguments.reporter, event, arguments.office));
+    TRY_ASSIGN(const auto signer, signers.key_for(event, {arguments.reporter, arguments.office}));
     TRY_ASSIGN(
         const auto verdict,
         submitter.submit(sign_event(genesis.chain_id, signer, event, not_after, random_nonce()), arguments.reporter));

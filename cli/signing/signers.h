@@ -3,10 +3,11 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "cli/home/signer_choice.h"
 #include "cli/home/wallet.h"
 #include "cli/signing/cached_ledger.h"
 #include "cli/signing/certificate_signer.h"
@@ -30,6 +31,8 @@ struct SignerHints {
   bool is_of_batch = false;
 };
 
+enum class OfficeRole { kExporting, kImporting, kAny };
+
 class Signers {
  public:
   /// `ledger` is null if no node may be asked. REQUIRES: the arguments outlive this object.
@@ -44,21 +47,45 @@ class Signers {
   Result<CertificateSigner> party_of_command(const EventKind& kind, const std::string& subject,
                                              const SignerHints& hints, const std::string& trader = {});
   /// Returns the key. Reads the ledger only for a correction, or for an event that a certificate's importer can sign.
-  /// Fails as SignerChoice::choose(), CorrectionKeys::choose() and CachedLedger::certificate() do.
-  Result<Signer> key_for(const v1::Event& event, const SignerHints& hints);
+  /// If an office signs and `holder` is empty, the first of these offices is used:
+  /// - the office that the event names;
+  /// - the office that issued the certificate, unless an importing office must sign;
+  /// - the party's first office with the required role, or with the role of its own side if it signs for the other.
+  ///
+  /// If the root key usually signs, an office signs only if `holder` names it, and a delegate only if the wallet has no
+  /// root key. With neither key, an office signs if the schema's `also_signed_by` lists it. Likewise, the party's own
+  /// key stands in for a missing office. `rules_version` decides which events they may sign. If it is unknown, leave
+  /// that check to the ledger. An administrator signs the events of keys in either case.
+  ///
+  /// Fails with BAD_REQUEST if the key or the office does not exist, or if any hardware token has rejected a PIN. Fails
+  /// with NOT_YET_IN_FORCE if `holder` names an office, but offices may sign the event only under later rules.
+  /// Also fails as CorrectionKeys::choose() and CachedLedger::certificate() do.
+  Result<Signer> key_for(const v1::Event& event, SignerHints hints);
 
  private:
   Result<std::string> party_by_role(const EventKind& kind, const std::string& subject, const SignerHints& hints);
   Result<std::string> chair(const EventKind& kind, TimeMs ledger_time);
   [[nodiscard]] Result<std::string> recording_party(const std::string& office, const std::string& trader) const;
-  Result<bool> signs_for_other_side(const EventKind& kind, const v1::Event& event, const std::string& party);
+  Result<bool> signs_for_other_side(const EventKind& kind, const std::string& number, const std::string& party);
+  Result<Signer> key_by_role(const v1::Event& event, const SignerHints& hints);
+  Result<Signer> root_or_substitute(const v1::Event& event, const SignerHints& hints);
+  Result<Signer> office_with_role(const std::string& party, OfficeRole role, const std::string& number);
 
   Wallet& wallet_;
   const GenesisDocument& genesis_;
   CachedLedger* ledger_;
-  SignerChoice choice_{wallet_, genesis_};
+  /// certificate number -> the office that this object chose to issue it
+  std::map<std::string, std::string> issuing_office_;
   std::vector<std::string> held_ = wallet_.parties();
 };
+
+/// Returns the participant that owns the certificate number's prefix in the genesis document, or "" if there is none.
+std::string exporter_of(const GenesisDocument& genesis, std::string_view number);
+
+/// Returns whether the event is routine: one that an office, a trader or the clock key of a replay network signs. Such
+/// events never approve content written by another party, and never change the validator set. `key.approve` is
+/// therefore not routine.
+bool is_routine_event(const v1::Event& event);
 
 /// Returns true if the importing trader of the event's certificate signs it.
 bool is_signed_by_consignee(const v1::Event& event);

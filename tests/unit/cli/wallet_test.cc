@@ -8,7 +8,7 @@
 #include <sstream>
 
 #include "cli/home/files.h"
-#include "cli/home/signer_choice.h"
+#include "cli/signing/signers.h"
 #include "kimberlite/v1/certificates.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
@@ -103,7 +103,7 @@ class SignerChoiceTest : public ::testing::Test {
   }
 
   std::string signer_of(const std::string& party, const v1::Event& event, const std::string& holder = {}) {
-    const auto signer = choice_.choose(party, event, holder);
+    const auto signer = choice_.key_for(event, {party, holder});
     if (!signer) return signer.error().to_string();
     for (const auto& entry : std::filesystem::recursive_directory_iterator(folder_.path()))
       if (entry.is_regular_file() && load_key(entry.path())->public_key() == signer->key->public_key())
@@ -114,7 +114,7 @@ class SignerChoiceTest : public ::testing::Test {
   TemporaryFolder folder_;
   GenesisDocument genesis_ = test_genesis();
   Wallet wallet_{folder_.path()};
-  SignerChoice choice_{wallet_, genesis_};
+  Signers choice_{wallet_, genesis_, nullptr};
 };
 
 TEST_F(SignerChoiceTest, ChoosesKeyByEventAndParty) {
@@ -142,7 +142,7 @@ TEST_F(SignerChoiceTest, FallsBackToAnotherKeyThatTheSchemaLists) {
   const v1::Event denial = make_event(v1::CertificateDeny());
   EXPECT_EQ(signer_of("EC", denial), "EC/body-EC-AUTHORITY.key");
   EXPECT_EQ(signer_of("BW", denial), "BW/root.key");
-  EXPECT_FALSE(choice_.choose("WDC", make_event(v1::CertificateClose())).has_value());
+  EXPECT_FALSE(choice_.key_for(make_event(v1::CertificateClose()), {"WDC"}).has_value());
 }
 
 TEST_F(SignerChoiceTest, FallsBackToDelegateWithoutRootKey) {
@@ -162,12 +162,12 @@ TEST_F(SignerChoiceTest, DelegatesAndOfficesSignMoreEventsUnderLaterRules) {
   EXPECT_TRUE(save_new_key(folder_.path() / "EC/delegate-EC-AMBASSADOR.key", test::key_named("delegate")).has_value());
   const v1::Event team = test::AnyEvent(R"({"action":"review.team","id":"RV-1"})").event;
   EXPECT_EQ(signer_of("EC", team), "EC/delegate-EC-AMBASSADOR.key");
-  EXPECT_THAT(test::error_of(choice_.choose("EC", team, "", 3)).field, testing::EndsWith("root.key"));
+  EXPECT_THAT(test::error_of(choice_.key_for(team, {"EC", "", {}, 3})).field, testing::EndsWith("root.key"));
   v1::Event revoke;
   revoke.mutable_key_revoke();
   EXPECT_EQ(signer_of("BW", revoke), "BW/root.key");
   EXPECT_EQ(signer_of("BW", revoke, "OTHER"), "BW/body-OTHER.key");
-  EXPECT_EQ(test::error_of(choice_.choose("BW", revoke, "OTHER", 3)).reason, Reason::NOT_YET_IN_FORCE);
+  EXPECT_EQ(test::error_of(choice_.key_for(revoke, {"BW", "OTHER", {}, 3})).reason, Reason::NOT_YET_IN_FORCE);
   const v1::Event approve = test::AnyEvent(R"({"action":"key.approve"})").event;
   EXPECT_EQ(signer_of("BW", approve), "BW/root.key");
   EXPECT_EQ(signer_of("BW", approve, "OTHER"), "BW/body-OTHER.key");
@@ -177,12 +177,12 @@ TEST_F(SignerChoiceTest, DelegatesAndOfficesSignMoreEventsUnderLaterRules) {
 TEST_F(SignerChoiceTest, DefaultsToOfficeWithRequiredRole) {
   v1::Event issue;
   issue.mutable_certificate_issue();
-  EXPECT_EQ(test::must(choice_.choose("BW", issue))->holder, "BW-AUTHORITY");
-  EXPECT_EQ(test::must(choice_.choose("BW", issue, "OTHER"))->holder, "OTHER");
+  EXPECT_EQ(test::must(choice_.key_for(issue, {"BW"}))->holder, "BW-AUTHORITY");
+  EXPECT_EQ(test::must(choice_.key_for(issue, {"BW", "OTHER"}))->holder, "OTHER");
   v1::Event confirm;
   confirm.mutable_receipt_confirm();
-  EXPECT_EQ(test::must(choice_.choose("EC", confirm))->holder, "EC-AUTHORITY");
-  const Error error = test::error_of(choice_.choose("ZZ", confirm));
+  EXPECT_EQ(test::must(choice_.key_for(confirm, {"EC"}))->holder, "EC-AUTHORITY");
+  const Error error = test::error_of(choice_.key_for(confirm, {"ZZ"}));
   EXPECT_EQ(error.field, "actor");
   EXPECT_NE(error.message.text().find("\"ZZ\""), std::string::npos) << error.message.text();
 }
@@ -200,7 +200,7 @@ TEST_F(SignerChoiceTest, PrefersOfficeWhoseKeyIsPresent) {
   v1::Event issue;
   issue.mutable_certificate_issue();
   Wallet wallet(keys.path());
-  EXPECT_EQ(test::must(SignerChoice(wallet, document).choose("BW", issue))->holder, "BW-SECOND");
+  EXPECT_EQ(test::must(Signers(wallet, document, nullptr).key_for(issue, {"BW"}))->holder, "BW-SECOND");
 }
 
 TEST_F(SignerChoiceTest, UsesTheOnlyOfficeThatWasRegisteredLater) {
@@ -209,9 +209,9 @@ TEST_F(SignerChoiceTest, UsesTheOnlyOfficeThatWasRegisteredLater) {
   v1::Event confirm;
   confirm.mutable_receipt_confirm();
   Wallet wallet(keys.path());
-  EXPECT_EQ(test::must(SignerChoice(wallet, genesis_).choose("EC", confirm))->holder, "EC-O4");
+  EXPECT_EQ(test::must(Signers(wallet, genesis_, nullptr).key_for(confirm, {"EC"}))->holder, "EC-O4");
   ASSERT_TRUE(save_new_key(keys.path() / "EC" / "body-EC-O5.key", test::sample_key(8)));
-  EXPECT_EQ(test::error_of(SignerChoice(wallet, genesis_).choose("EC", confirm)).field, "--office");
+  EXPECT_EQ(test::error_of(Signers(wallet, genesis_, nullptr).key_for(confirm, {"EC"})).field, "--office");
 }
 
 TEST_F(SignerChoiceTest, IssuingOfficeSignsShipment) {
