@@ -7,7 +7,6 @@
 
 #include "cli/documents/attachments.h"
 #include "cli/event/event_arguments.h"
-#include "cli/event/price_encryption.h"
 #include "cli/home/home.h"
 #include "cli/home/wallet.h"
 #include "cli/nodes/remote_state.h"
@@ -47,7 +46,6 @@ struct EventSession {
   Submitter submitter;
   CachedLedger ledger{submitter};
   Attachments attachments{context, genesis, config};
-  PriceEncryption encryption{context, config, genesis};
   std::optional<ValueReader> values;            ///< set while signing on a network with confidential values
   std::optional<v1::GetStatusResponse> status;  ///< nullopt offline
   TimeMs ledger_time;                           ///< the local clock's time if offline

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "cli/event/offline_checks.h"
+#include "cli/event/price_encryption.h"
 #include "cli/event/review_texts.h"
 #include "cli/nodes/advisory_tables.h"
 #include "cli/nodes/any_node.h"
@@ -162,33 +163,6 @@ Result<v1::Event> void_replaced_record(EventSession& session, SignedEvent& recor
   };
   TRY_ASSIGN(changes, session.ledger.read_stored(recording.party, void_locally));
   return make_event(voiding);
-}
-
-/// Sets the event to sign from the review.
-Result<void> encrypt_reviewed(EventSession& session, const boost::json::object& typed, SignedEvent& result) {
-  prepare::Review& review = result.review;
-  result.event = review.event;
-  if (!session.values || (review.allocation && review.allocation->refusal)) return {};
-  const EncryptionRequest request{
-      .party = result.party,
-      .ledger_time = session.ledger_time,
-      .open = session.values->opener(),
-      .is_offline = !session.status,
-      .proof_files = session.arguments.proof_files,
-      .will_send = session.will_send(),
-      .typed = typed,
-      .stated = [&](const std::string& key) { return session.ledger.stored_record(result.party, key); },
-      .undated = review.undated()};
-  TRY_ASSIGN(auto encrypted, session.encryption.encrypt(request, review.event));
-  for (const auto& [commitment, seed] : encrypted.seeds()) session.values->add_seed(commitment, seed);
-  const std::string action(event_name(review.event));
-  if (!encrypted.dropped_field.empty())
-    result.warn(session.context, "this network keeps prices confidential, and " + action +
-                                     " cannot carry an encrypted one, so the event is signed without its dollars");
-  result.event = std::move(encrypted.event);
-  result.is_encrypted = event_kind_named(action)->encrypted_value_field != nullptr;
-  if (!result.is_encrypted) review.event = result.event;
-  return {};
 }
 
 /// Sets the review and the event to sign. Returns the events that must precede it in its envelope.

@@ -1,7 +1,7 @@
 // Has a command's event reviewed by prepare::Preparer, and then encrypts and signs it. Not thread-safe.
 #pragma once
 
-#include <optional>
+#include <filesystem>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,10 +19,11 @@ namespace kimberlite::cli {
 struct SignedEvent {
   std::string party;
   PublicKey key;
-  prepare::Review review = {};  ///< Its event has plaintext prices, unless it came from a file.
-  v1::Event event = {};         ///< as in the envelope
-  bool is_encrypted = false;    ///< whether this command has encrypted the value of `event`
-  SignedBytes envelope = {};    ///< empty if the review has a refusal
+  prepare::Review review = {};            ///< Its event has plaintext prices, unless it came from a file.
+  v1::Event event = {};                   ///< as in the envelope
+  bool is_encrypted = false;              ///< whether this command has encrypted the value of `event`
+  SignedBytes envelope = {};              ///< empty if the review has a refusal
+  std::filesystem::path retry_file = {};  ///< empty unless the event has an encrypted value and will be sent
   /// The client's own warnings, which are already printed, such as that the event would halt the network.
   std::vector<std::string> cautions = {};
 

@@ -6,6 +6,7 @@
 
 #include "cli/event/confirmation.h"
 #include "cli/event/event_review.h"
+#include "cli/event/price_encryption.h"
 #include "cli/home/files.h"
 #include "cli/home/pending_envelopes.h"
 #include "cli/nodes/any_node.h"
@@ -103,7 +104,7 @@ Result<Verdict> submit_once(EventSession& session, const SignedEvent& subject, c
     // envelope at any age. Only then is it safe to send the new envelope.
     if (!verdict->refusal || verdict->refusal->reason != reason_name(Reason::ENVELOPE_EXPIRED)) return verdict;
   }
-  auto kept = session.encryption.keep_for_retry();
+  auto kept = keep_for_retry(subject);
   if (kept) kept = pending.add(envelope);
   if (!kept)
     session.context.err
@@ -156,7 +157,7 @@ Result<Delivery> confirm_and_send(EventSession& session, SubmittedEvent& result,
   TRY_ASSIGN(result.verdict, pending != nullptr ? submit_once(session, result, *pending)
                                                 : session.submitter.submit(result.envelope, result.party));
   session.ledger.invalidate_all();
-  session.encryption.forget_retry();
+  forget_retry(result);
   if (result.verdict.refusal) {
     if (pending != nullptr) reword_refusal(session, result, *result.verdict.refusal);
     return Delivery::kDecided;
@@ -185,7 +186,7 @@ Result<Delivery> deliver_draft(EventSession& session, const EventDraft& draft, S
   if (arguments.save.empty() && (result.review.repeated || session.attachments.needs_no_event())) {
     // An earlier command that got no response has taken effect, so its envelope must not replace a later one.
     if (!arguments.dry_run) pending.remove(result.envelope);
-    session.encryption.forget_retry();
+    forget_retry(result);
     if (result.review.repeated) return Delivery::kRepeatedCorrection;
     if (!arguments.dry_run) {
       TRY(session.attachments.upload());
