@@ -17,6 +17,7 @@
 #include "cli/event/event_verbs.h"
 #include "cli/event/key_review.h"
 #include "cli/event/membership_fields.h"
+#include "cli/event/proposal.h"
 #include "cli/event/submission_report.h"
 #include "cli/home/token_key.h"
 #include "cli/terminal/context.h"
@@ -63,7 +64,7 @@ Result<SubmittedEvent> send_json_or_file(EventSession& session) {
 }
 
 Result<SubmittedEvent> carry_out_motion(EventSession& session) {
-  TRY_ASSIGN(const auto decided, event_of_motion(session.arguments.first, session.context, session.config));
+  TRY_ASSIGN(const auto decided, event_of_motion(session, session.arguments.first));
   TRY_ASSIGN(auto draft, draft_of_json(session, decided));
   draft.is_borrowed = true;
   return submit_draft(session, std::move(draft));

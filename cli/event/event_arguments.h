@@ -9,9 +9,15 @@
 
 #include "cli/documents/attachments.h"
 #include "cli/event/keys/review_arguments.h"
-#include "cli/event/proposal.h"
 
 namespace kimberlite::cli {
+
+/// The command-line arguments for proposing an event in a motion.
+struct ProposalArguments {
+  std::string motion;   ///< the motion's id; empty to submit the event directly
+  std::string closes;   ///< deadline for objections; empty for the earliest allowed
+  std::string meeting;  ///< id of the meeting that decides; empty to decide in writing, without a meeting
+};
 
 struct EventArguments {
   std::string first;                                      ///< the positional argument: the event's first field

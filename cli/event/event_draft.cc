@@ -2,7 +2,6 @@
 
 #include <absl/strings/ascii.h>
 
-#include <cstdint>
 #include <filesystem>
 #include <iostream>
 #include <system_error>
@@ -13,6 +12,7 @@
 #include "cli/event/event_fields.h"
 #include "cli/event/membership_fields.h"
 #include "cli/event/possession_proofs.h"
+#include "cli/event/proposal.h"
 #include "cli/nodes/any_node.h"
 #include "cli/signing/certificate_records.h"
 #include "kimberlite/v1/corrections.pb.h"
@@ -101,39 +101,6 @@ void settle_seals(const EventSession& session, EventDraft& draft) {
   absl::AsciiStrToLower(&reply);
   if (reply == "n" || reply == "no") draft.typed["seals_intact"] = false;
   draft.event.mutable_receipt_acknowledge()->set_seals_intact(reply == "y" || reply == "yes");
-}
-
-/// Adds the proofs of possession that `sources` can give, if the rules version has a field for them.
-Result<void> add_key_proofs(const EventSession& session, const ProofSources& sources, EventDraft& draft) {
-  const std::uint32_t since = first_version_with_proofs(draft.event);
-  if (since == 0) return {};
-  if (session.rules_version < since) {
-    if (session.assumes_rules())
-      session.context.err
-          << "warning: no node responded, so the event is signed for rules version " << session.rules_version
-          << ", as in the genesis document. If the network has been upgraded to version "
-          << first_version_with(RulesFeature::kEveryKeyProvesPossession)
-          << " or later, it will refuse the event. In that case, run the command again with --rules and the "
-             "network's version.\n";
-    return {};
-  }
-  // A motion from an older rules version contains its event without proofs, and authorizes only that exact event.
-  const std::string motion = authorizing_motion(open_event(draft.event).value());
-  if (session.arguments.proposal.motion.empty() && !motion.empty() && session.status &&
-      event_of_motion(motion, session.context, session.config) == event_to_json(draft.event))
-    return {};
-  TRY_ASSIGN(draft.event, with_possession_proofs(draft.event, sources, session.genesis.chain_id, draft.party));
-  return {};
-}
-
-Result<void> wrap_in_motion(const EventSession& session, EventDraft& draft) {
-  auto motion = make_motion_for(draft.event, session.arguments.proposal, session.context, session.config,
-                                session.rules_version, session.ledger_time);
-  if (!motion && session.assumes_rules() && motion.error().reason == Reason::NOT_YET_IN_FORCE)
-    motion.error().message.add_remedy("If the network has already been upgraded, give its version with --rules.");
-  TRY_ASSIGN(draft.typed, std::move(motion));
-  TRY_ASSIGN(draft.event, event_from_json(draft.typed));
-  return {};
 }
 
 }  // namespace

@@ -1,15 +1,13 @@
-// Adds proofs of possession (proto/keys/key_claim.h) to events that register new keys. Thread-safe: no state.
+// Adds proofs of possession (proto/keys/key_claim.h) to events that register new keys. Not thread-safe.
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <string>
-#include <string_view>
 
+#include "cli/event/event_draft.h"
+#include "cli/event/event_session.h"
 #include "cli/network/founding.h"
-#include "kimberlite/v1/event.pb.h"
 #include "proto/base/error.h"
-#include "proto/crypto/digest.h"
 
 namespace kimberlite::cli {
 
@@ -20,12 +18,8 @@ struct ProofSources {
   ProofsByKey from_offer;
 };
 
-/// Returns the first rules version under which the event can have proofs, or 0 if it adds no key.
-std::uint32_t first_version_with_proofs(const v1::Event& event);
-
-/// Returns the event with a proof for each new key that `sources` can prove. `party` signs the event. Fails with the
+/// Adds a proof for each new key that `sources` can prove, if the rules version has a field for it. Fails with the
 /// errors of load_key, or with MISSING_FIELD if there is an offer and one of the keys remains without a proof.
-Result<v1::Event> with_possession_proofs(const v1::Event& event, const ProofSources& sources, const Digest& chain_id,
-                                         std::string_view party);
+Result<void> add_key_proofs(const EventSession& session, const ProofSources& sources, EventDraft& draft);
 
 }  // namespace kimberlite::cli
