@@ -9,14 +9,13 @@
 #include <utility>
 
 #include "cli/home/files.h"
-#include "cli/home/review_file.h"
+#include "cli/signing/review_file.h"
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/reviews.pb.h"
 #include "node/ledger/reviews/review_record.h"
-#include "proto/base/encoding.h"
+#include "node/ledger/transaction.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
-#include "proto/confidential/value.h"
 #include "proto/crypto/digest.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"
@@ -28,51 +27,36 @@ namespace json = boost::json;
 
 constexpr std::string_view kFindingsFlag = "--findings";
 
-/// A file with unpublished text.
-struct SaltedText {
-  std::string bytes;
-  std::string salt;
-};
-
-/// Returns the file if it has exactly this content and a salt.
-std::optional<SaltedText> read_same_text(const std::filesystem::path& file, const json::object& content) {
-  auto bytes = read_file(file, kReviewFileBytesMax);
-  if (!bytes) return std::nullopt;
-  auto saved = parse_object(*bytes, file.string());
-  if (!saved) return std::nullopt;
-  const auto salt = Digest::from_hex(text_at(*saved, "salt"));
+/// Returns true if the file's bytes have exactly this content and a salt.
+bool has_same_text(const std::string& bytes, const json::object& content) {
+  auto saved = parse_object(bytes, "file");
+  if (!saved || !Digest::from_hex(text_at(*saved, "salt"))) return false;
   saved->erase("salt");
-  if (!salt || *saved != content) return std::nullopt;
-  return SaltedText{*std::move(bytes), std::string(salt->view())};
+  return *saved == content;
 }
 
-/// Saves `content` with a new salt, or finds the file in which an earlier command saved it. `chosen` is the file that
-/// the user named, or empty.
-Result<SaltedText> save_salted_text(const json::object& content, std::string_view kind, const std::string& chosen,
-                                    const ReviewTextOptions& options, std::ostream& notices) {
-  const std::string stem = absl::StrCat(text_at(content, "review"), ".", std::string(kind));
-  const auto report = [&](const std::filesystem::path& file) {
-    notices << "The " << kind << (kind == kFindingsKind ? " are in " : " is in ")
-            << printable(std::filesystem::absolute(file).string())
-            << ". The ledger gets only a digest, so keep this file and send it privately to "
-            << (kind == kFindingsKind ? "the team, the reviewed participant and the Chair" : "the team's leader")
-            << ".\n";
-  };
+/// Saves `content` with a new salt, or finds the file in which an earlier command saved it. Returns the file's digest.
+Result<std::string> save_salted_text(const ReviewTextKind& kind, const json::object& content,
+                                     const ReviewTextOptions& options, std::ostream& notices) {
+  const bool has_findings = &kind == &kFindingsKind;
+  const std::string chosen = has_findings ? options.findings_file : "";
+  const std::string stem = absl::StrCat(text_at(content, "review"), ".", kind.name);
   for (int version = 1; version <= (chosen.empty() ? kReviewFilesMax : 1); ++version) {
     const std::filesystem::path file =
         chosen.empty() ? options.folder / absl::StrCat(stem, version == 1 ? "" : absl::StrCat("-", version), ".json")
                        : std::filesystem::path(chosen);
-    if (auto same = read_same_text(file, content)) {
-      report(file);
-      return *std::move(same);
+    std::string bytes = read_file(file, kReviewFileBytesMax).value_or("");
+    if (!has_same_text(bytes, content)) {
+      if (std::error_code status; std::filesystem::exists(file, status)) continue;
+      bytes = review_file_bytes(content);
+      if (options.is_dry_run) return review_file_digest(bytes);
+      TRY(write_new_file(file, bytes, kSecretMode));
     }
-    if (std::error_code status; std::filesystem::exists(file, status)) continue;
-    SaltedText text{.bytes = {}, .salt = new_value_seed()};
-    text.bytes = review_file_bytes(content, text.salt);
-    if (options.is_dry_run) return text;
-    TRY(write_new_file(file, text.bytes, kSecretMode));
-    report(file);
-    return text;
+    notices << "The " << kind.name << (has_findings ? " are in " : " is in ")
+            << printable(std::filesystem::absolute(file).string())
+            << ". The ledger gets only a digest, so keep this file and send it privately to "
+            << (has_findings ? "the team, the reviewed participant and the Chair" : "the team's leader") << ".\n";
+    return review_file_digest(bytes);
   }
   if (!chosen.empty())
     return fail(Reason::BAD_REQUEST, std::string(kFindingsFlag),
@@ -89,18 +73,10 @@ Result<v1::ReviewPublish> read_findings_file(const std::string& file, const std:
   };
   const auto text = read_text_file(file, kReviewFileBytesMax);
   if (!text) return invalid("cannot be read: " + text.error().message.text());
-  const auto saved = parse_object(*text, file);
-  auto findings = saved ? findings_in_file(*saved) : std::nullopt;
+  auto findings = findings_in_file(*text);
   if (!findings) return invalid("is not a findings file");
   if (findings->id() != id) return invalid("belongs to the review " + printable(findings->id()));
   return *std::move(findings);
-}
-
-Result<std::optional<v1::ReviewRecord>> proven_review(const std::string& id, const ReviewTextOptions& options) {
-  if (!options.fetch_proven) return std::nullopt;
-  TRY_ASSIGN(const auto stored, options.fetch_proven("review/" + id));
-  v1::ReviewRecord review;
-  return stored && review.ParseFromString(*stored) ? std::optional(review) : std::nullopt;
 }
 
 /// Returns the findings of --findings, after it has compared them with the ledger's digest. Returns nullopt if the
@@ -125,70 +101,54 @@ Result<std::optional<v1::ReviewPublish>> findings_of_report(const std::string& i
   return file;
 }
 
-Result<v1::Event> protect_report(v1::ReviewReport report, const ReviewTextOptions& options, std::ostream& notices) {
+/// Checks the findings. If they are in the file of --findings, adds their digest.
+Result<v1::Event> check_report_findings(v1::ReviewReport report, const ReviewTextOptions& options) {
   if (report.findings().empty() && options.findings_file.empty()) return make_event(report);
   if (!report.findings_digest().empty())
     return fail(Reason::BAD_REQUEST, "findings_digest", "the digest follows from the findings",
                 "Give only one of them.");
-  if (report.findings().empty()) {
-    TRY_ASSIGN(const auto file, read_findings_file(options.findings_file, report.id()));
-    TRY(check_unpublished_text(file));
-    report.set_findings_digest(ledger::digest_of_findings(file.findings(), file.findings_salt()));
-    return make_event(report);
-  }
   v1::ReviewPublish publication;
   publication.set_id(report.id());
   *publication.mutable_findings() = report.findings();
+  if (report.findings().empty()) {
+    TRY_ASSIGN(publication, read_findings_file(options.findings_file, report.id()));
+    report.set_findings_digest(ledger::digest_of_findings(publication.findings(), publication.findings_salt()));
+  }
   TRY(check_unpublished_text(publication));
-  TRY_ASSIGN(const SaltedText saved,
-             save_salted_text(review_file_content(report), kFindingsKind, options.findings_file, options, notices));
-  report.set_findings_digest(ledger::digest_of_findings(report.findings(), saved.salt));
-  report.clear_findings();
   return make_event(report);
 }
 
-Result<v1::Event> protect_signature(v1::ReviewSign signature, const ReviewTextOptions& options, std::ostream& notices) {
+/// Shows the findings of --findings, and adds their digest.
+Result<v1::Event> sign_findings(const StateReader& proven, v1::ReviewSign signature, const ReviewTextOptions& options,
+                                std::ostream& notices) {
   TRY(check_unpublished_text(signature));
-  TRY_ASSIGN(const auto review, proven_review(signature.id(), options));
-  if (signature.findings_digest().empty() || !options.findings_file.empty()) {
-    TRY_ASSIGN(const auto file, findings_of_report(signature.id(), review, options));
-    if (file) {
-      signature.set_findings_digest(ledger::digest_of_findings(file->findings(), file->findings_salt()));
-      notices << "The findings that you sign" << (review ? ", which match the digest on the ledger" : "") << ":\n\n";
-      json::object shown = message_to_json(*file);
-      shown.stable_erase("findings_salt");
-      labelled_fields(shown).print(notices);
-      notices << '\n';
-    }
-  }
-  if (signature.dissent().empty() || is_published(review)) return make_event(signature);
-  if (!signature.dissent_digest().empty())
-    return fail(Reason::BAD_REQUEST, "dissent_digest", "the digest follows from the dissent", "Give only one of them.");
-  const json::object content = review_file_content(signature.id(), kDissentKind, signature.dissent());
-  TRY_ASSIGN(const SaltedText saved, save_salted_text(content, kDissentKind, "", options, notices));
-  signature.set_dissent_digest(std::string(sha256(saved.bytes).view()));
-  signature.clear_dissent();
+  if (!signature.findings_digest().empty() && options.findings_file.empty()) return make_event(signature);
+  const auto review = ledger::Transaction(proven).find<v1::ReviewRecord>(signature.id());
+  TRY_ASSIGN(const auto file, findings_of_report(signature.id(), review, options));
+  if (!file) return make_event(signature);
+  signature.set_findings_digest(ledger::digest_of_findings(file->findings(), file->findings_salt()));
+  notices << "The findings that you sign" << (review ? ", which match the digest on the ledger" : "") << ":\n\n";
+  json::object shown = message_to_json(*file);
+  shown.stable_erase("findings_salt");
+  labelled_fields(shown).print(notices);
+  notices << '\n';
   return make_event(signature);
 }
 
-Result<v1::Event> protect_comment(v1::ReviewComment comment, const ReviewTextOptions& options, std::ostream& notices) {
-  if (comment.text().empty()) return make_event(comment);
-  TRY(check_unpublished_text(comment));
-  TRY_ASSIGN(const auto review, proven_review(comment.id(), options));
-  if (is_published(review)) return make_event(comment);
-  json::object content = review_file_content(comment.id(), kCommentKind, comment.text());
-  if (!comment.digest().empty()) content["document"] = to_hex(comment.digest());
-  TRY_ASSIGN(const SaltedText saved, save_salted_text(content, kCommentKind, "", options, notices));
-  comment.set_digest(std::string(sha256(saved.bytes).view()));
-  comment.clear_text();
-  return make_event(comment);
-}
-
-Result<v1::Event> reveal_findings(const v1::ReviewPublish& publication, const ReviewTextOptions& options) {
-  if (!publication.findings().empty() && options.findings_file.empty()) return make_event(publication);
+/// Checks the event's text, and adds what the file of --findings supplies.
+Result<v1::Event> with_findings_file(const StateReader& proven, const v1::Event& event,
+                                     const ReviewTextOptions& options, std::ostream& notices) {
+  if (v1::ReviewReport report; event.other().UnpackTo(&report)) return check_report_findings(report, options);
+  if (v1::ReviewSign signature; event.other().UnpackTo(&signature))
+    return sign_findings(proven, signature, options, notices);
+  if (v1::ReviewComment comment; event.other().UnpackTo(&comment) && !comment.text().empty())
+    TRY(check_unpublished_text(comment));
+  v1::ReviewPublish publication;
+  if (!event.other().UnpackTo(&publication)) return event;
+  if (!publication.findings().empty() && options.findings_file.empty()) return event;
   if (!publication.findings().empty())
     return fail(Reason::BAD_REQUEST, std::string(kFindingsFlag), "the file has the findings", "Omit --finding.");
-  TRY_ASSIGN(const auto review, proven_review(publication.id(), options));
+  const auto review = ledger::Transaction(proven).find<v1::ReviewRecord>(publication.id());
   TRY_ASSIGN(const auto file, findings_of_report(publication.id(), review, options));
   return make_event(file.value_or(publication));
 }
@@ -196,12 +156,20 @@ Result<v1::Event> reveal_findings(const v1::ReviewPublish& publication, const Re
 }  // namespace
 
 Result<v1::Event> protect_review_text(const v1::Event& event, const ReviewTextOptions& options, std::ostream& notices) {
-  if (v1::ReviewReport report; event.other().UnpackTo(&report)) return protect_report(report, options, notices);
-  if (v1::ReviewSign signature; event.other().UnpackTo(&signature))
-    return protect_signature(signature, options, notices);
-  if (v1::ReviewComment comment; event.other().UnpackTo(&comment)) return protect_comment(comment, options, notices);
-  if (v1::ReviewPublish publication; event.other().UnpackTo(&publication)) return reveal_findings(publication, options);
-  return event;
+  const auto save = [&](const ReviewTextKind& kind, json::object content,
+                        const std::string& given) -> Result<std::string> {
+    if (!given.empty() && &kind == &kDissentKind)
+      return fail(Reason::BAD_REQUEST, "dissent_digest", "the digest follows from the dissent",
+                  "Give only one of them.");
+    if (!given.empty()) content["document"] = given;
+    return save_salted_text(kind, content, options, notices);
+  };
+  const auto protect = [&](const StateReader& proven) -> Result<v1::Event> {
+    TRY_ASSIGN(const v1::Event checked, with_findings_file(proven, event, options, notices));
+    return hide_review_text(proven, checked, save);
+  };
+  TRY_ASSIGN(auto result, RemoteState(options.fetch_proven).read(protect));
+  return result;
 }
 
 }  // namespace kimberlite::cli

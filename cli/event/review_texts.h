@@ -1,5 +1,5 @@
 // Keeps the text of an unpublished review off a network with confidential values, whose whole log observers read. The
-// text goes into a file with a random salt, and the event gets its digest. cli/home/review_file.h has the format.
+// text goes into a file with a random salt, and the event gets its digest. cli/signing/review_file.h has the format.
 // Not thread-safe.
 #pragma once
 
@@ -21,9 +21,9 @@ struct ReviewTextOptions {
   std::string findings_file;          ///< --findings
   std::filesystem::path folder = {};  ///< where new files go; empty for the current folder
   bool is_dry_run = false;            ///< If set, no file is written.
-  /// Returns a record from a verified proof, because a node could otherwise claim that a report is published. Empty if
-  /// the event is signed offline; the report then counts as unpublished.
-  RemoteState::Fetch fetch_proven = {};
+  /// Returns a record from a verified proof, because a node could otherwise claim that a report is published. The
+  /// default is for signing offline; the report then counts as unpublished.
+  RemoteState::Fetch fetch_proven = [](const std::string&) { return std::optional<std::string>(); };
 };
 
 /// Returns the event with digests in place of its unpublished text. For `review.sign`, checks the findings file against

@@ -3,15 +3,15 @@
 // digest that the ledger has instead. Not thread-safe.
 #pragma once
 
+#include <boost/json/object.hpp>
 #include <filesystem>
 #include <map>
-#include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "cli/home/wallet.h"
+#include "cli/signing/review_file.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
 #include "proto/base/error.h"
@@ -45,18 +45,13 @@ class ReviewTexts {
   [[nodiscard]] std::vector<PartyEvent> disclosures(const v1::ReviewRecord& review) const;
 
  private:
-  Result<v1::Event> hide_findings(v1::ReviewReport report);
   Result<v1::Event> reveal_findings(const StateReader& state, TimeMs ledger_time, const Signer& signer,
                                     v1::ReviewPublish publish) const;
-  /// Saves a dissent or comment under `digest`, or under the file's own digest if that is empty. Returns the digest.
-  Result<std::string> save_text(std::string_view kind, const std::string& review, const std::string& text,
-                                std::string digest);
-  Result<void> save(std::string_view kind, std::string_view digest, const std::string& bytes);
-  /// Returns the content of a file, which is empty if the file is missing or unreadable.
-  [[nodiscard]] std::string load(std::string_view kind, std::string_view digest) const;
-  [[nodiscard]] std::string load_text(std::string_view kind, std::string_view digest) const;
-  /// Returns the saved findings and their salt, if they have this digest.
-  [[nodiscard]] std::optional<v1::ReviewPublish> load_findings(std::string_view digest) const;
+  /// A SaveReviewText. It saves a dissent or comment under the digest that the row gives, if there is one.
+  Result<std::string> save(const ReviewTextKind& kind, const boost::json::object& content, const std::string& given);
+  /// Returns the content of a file, which is empty if the file is missing or unreadable. `digest` is in hexadecimal.
+  [[nodiscard]] std::string load(const ReviewTextKind& kind, const std::string& digest) const;
+  [[nodiscard]] std::string load_text(const ReviewTextKind& kind, const std::string& digest) const;
 
   std::filesystem::path folder_;
   bool saves_;
