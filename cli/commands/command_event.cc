@@ -217,11 +217,10 @@ bool accepts_several_certificates(const EventVerb& verb) {
 
 /// Submits the event for the first certificate and then for each number in `others`. Returns the exit code of the first
 /// failure. Continues after a failure, unless a hardware token has rejected its PIN.
-ExitCode submit_all(const Context& context, const EventVerb& verb, EventArguments arguments,
-                    const std::vector<std::string>& others) {
+CommandResult submit_all(const Context& context, const EventVerb& verb, EventArguments arguments,
+                         const std::vector<std::string>& others) {
   if (verb.event->name == kReplaceEvent) {
-    if (const auto valid = check_review_arguments(context, arguments.key_review); !valid)
-      return context.report(valid.error());
+    TRY(check_review_arguments(context, arguments.key_review));
     if (const auto resumed = resume_key_replacement(context, arguments)) return *resumed;
   }
   const Submit submit = [&verb](EventSession& session) -> Result<SubmittedEvent> {
@@ -538,9 +537,7 @@ void add_carry_out(CLI::App& app, Context& context) {
       ->type_name("CODE")
       ->required();
   add_send_options(*command, *arguments);
-  command->callback([&context, arguments] {
-    context.action = [&context, arguments] { return submit_one(context, carry_out_motion, *arguments); };
-  });
+  context.on_run(*command, [&context, arguments] { return submit_one(context, carry_out_motion, *arguments); });
 }
 
 }  // namespace
@@ -565,9 +562,7 @@ void add_event_commands(CLI::App& app, Context& context, const std::function<boo
   send->add_option("--office,--body", arguments->holder, "Office or trader that signs")->type_name("NAME");
   add_move_option(*send, *arguments);
   add_send_options(*send, *arguments);
-  send->callback([&context, arguments] {
-    context.action = [&context, arguments] { return submit_one(context, send_json_or_file, *arguments); };
-  });
+  context.on_run(*send, [&context, arguments] { return submit_one(context, send_json_or_file, *arguments); });
   add_carry_out(app, context);
   add_key_review_command(app, context);
 }

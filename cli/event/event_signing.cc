@@ -44,17 +44,19 @@ struct CommandPreparer {
   const SignedEvent& subject;
   facts::Audience audience = {};
   StateChanges assumed = {};  ///< the effects of the envelope's earlier events
+  RemoteState founding = genesis_records(session.genesis);
   prepare::Preparer preparer{
       make_lookups(session.config, session.context.timeout_ms(), session.status ? session.status->final_height() : 0)};
 
   /// Returns the result of `use(const prepare::LedgerView&)`, or the errors of the nodes.
   template <typename Use>
   auto read(const Use& use) {
-    const auto with_view = [&](const StateReader& records, const StateReader& founding) {
+    const auto with_view = [&](const StateReader& records) {
       const facts::StateView changed = facts::state_with(records, assumed);
       const StateReader& state = assumed.empty() ? records : changed;
       const auto with_prices = [&](const StateReader& shown) {
-        return use(prepare::LedgerView{state, state, shown, session.ledger_time, audience, &founding, !session.status});
+        return use(prepare::LedgerView{state, state, shown, session.ledger_time, audience, &founding.reader(),
+                                       !session.status});
       };
       if (session.values && prepare::involves_correction(subject.event))
         return with_prices(session.values->revealed(state));
@@ -62,11 +64,7 @@ struct CommandPreparer {
       if (!session.values || !can_have_prices(subject.event)) return with_prices(state);
       return with_prices(RevealedState(state, session.values->opener()));
     };
-    const auto with_founding = [&](const StateReader& founding) {
-      const auto online = [&](const StateReader& records) { return with_view(records, founding); };
-      return session.status ? session.ledger.read_stored(subject.party, online) : with_view(founding, founding);
-    };
-    return genesis_records(session.genesis).read(with_founding).value();
+    return session.status ? session.ledger.read_stored(subject.party, with_view) : founding.read(with_view);
   }
 
   /// Calls Preparer::explain(). Without a refusal, a dry run supplies it. REQUIRES: the session is online.

@@ -69,12 +69,6 @@ Result<std::optional<TimeMs>> parse_review_time(const std::string& option, const
               "Write it as 2007-01-31 or 2007-01-31T12:00:00Z.");
 }
 
-Result<TimeMs> ledger_time_for_review(const Context& context, const ClientConfig& config) {
-  TRY_ASSIGN(const auto status,
-             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
-  return TimeMs{status.ledger_time_ms()};
-}
-
 Result<void> check_theft_time(const Context& context, const std::string& option, const std::string& text) {
   TRY_ASSIGN(const auto time, parse_review_time(option, text));
   if (!time) return {};
@@ -83,7 +77,8 @@ Result<void> check_theft_time(const Context& context, const std::string& option,
   const TimeMs wall{genesis.genesis->clock() == v1::CLOCK_REPLAY ? 0 : absl::ToUnixMillis(absl::Now())};
   if (earliest <= wall) return {};
   TRY_ASSIGN(const auto config, load_client_config(context.options));
-  TRY_ASSIGN(const auto ledger_time, ledger_time_for_review(context, config));
+  TRY_ASSIGN(const auto status, status_of_any_node(config, context.timeout_ms()));
+  const TimeMs ledger_time{status.ledger_time_ms()};
   if (earliest <= ledger_time) return {};
   return fail(Reason::BAD_REQUEST, option, "this time is in the future, so nothing was changed",
               "It is now " + format_time(std::max(wall, ledger_time)) +
@@ -328,11 +323,6 @@ class GuidedReview {
     return !prompts || prompt_yes_no(context_, "A key ends permanently. Go ahead?");
   }
 
-  void print_advice_after(const v1::Event& undo) {
-    if (const std::string advice = advice_after_undo(undo, party()); !advice.empty())
-      notes_ << printable(advice) << '\n';
-  }
-
   Result<void> end_chosen() {
     const std::vector<KeyToReview> keys = chosen_keys(choice_, found_);
     if (keys.empty() && chosen_undo_events(choice_, found_).empty()) return {};
@@ -351,8 +341,8 @@ class GuidedReview {
       if (const auto sent = submit({&event, 1}, "accepted " + std::string(event_name(event))); !sent) {
         context_.err << "warning: this failed: " << printable(command_that_sends(event, party())) << '\n';
         outcome = sent;
-      } else {
-        print_advice_after(event);
+      } else if (const std::string advice = advice_after_undo(event, party()); !advice.empty()) {
+        notes_ << printable(advice) << '\n';
       }
     if (!events.empty()) TRY(refresh());
     return outcome;
@@ -480,12 +470,12 @@ Result<std::optional<TimeMs>> find_recent_replacement(const Context& context, co
   TRY_ASSIGN(const auto root, public_key_for_display(root_file, context.err));
   TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
   TRY_ASSIGN(const auto config, load_client_config(reading_with_root_key(context.options, genesis, party)));
-  TRY_ASSIGN(const auto now, ledger_time_for_review(context, config));
+  TRY_ASSIGN(const auto status, status_of_any_node(config, context.timeout_ms()));
   TRY_ASSIGN(const auto proven,
              fetch_proven_record(config, genesis, context.timeout_ms(), ledger::signing_key_key(root.view())));
   v1::KeyRecord key;
   if (!key.ParseFromString(proven.value.value_or("")) || key.party() != party || key.replaces().empty() ||
-      key.revoked_ms() != 0 || now.value > key.from_ms() + kReplacementRepeatMsMax)
+      key.revoked_ms() != 0 || status.ledger_time_ms() > key.from_ms() + kReplacementRepeatMsMax)
     return std::nullopt;
   TRY_ASSIGN(const auto digest,
              resolve_file_value(*event_kind_named("key.replace")->type->FindFieldByName("next_digest"), recovery_key));

@@ -118,8 +118,7 @@ Result<void> complete_listing(const EventSession& session, const EventArguments&
                          .taken = {},
                          .ledger_time = session.ledger_time};
   if (session.status) {
-    TRY_ASSIGN(auto taken, codes_on_ledger(session));
-    request.taken = std::move(taken);
+    TRY_ASSIGN(request.taken, codes_on_ledger(session));
   } else if (request.all) {
     return fail(Reason::UNAVAILABLE, kListAllFlag,
                 "no node responded, so the participants that the ledger lacks are unknown",

@@ -14,9 +14,11 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "kimberlite/v1/stock.pb.h"
+#include "node/facts/rules_view.h"
 #include "node/facts/verdicts/printed_certificate.h"
 #include "node/facts/verdicts/vouching.h"
 #include "node/guidance/actions.h"
+#include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/encoding.h"
@@ -30,9 +32,8 @@ namespace kimberlite::cli {
 namespace {
 
 /// Returns the command that submits the event, such as "kimberlite arrive".
-std::string command_of(const EventKind& event) {
-  const auto& verb = *std::ranges::find(event_verbs(), &event, &EventVerb::event);
-  return "kimberlite " + verb.group + (verb.group.empty() ? "" : " ") + verb.name;
+std::string command_of(std::string_view event) {
+  return "kimberlite " + std::ranges::find(event_verbs(), event_kind_named(event), &EventVerb::event)->command();
 }
 
 /// The next step after each event whose next step does not follow from the state of a certificate.
@@ -67,9 +68,7 @@ constexpr std::string_view kStepsThatReleaseGoods[] = {"cert.coapprove", "cert.s
 
 template <typename Record>
 Record stored_or_empty(const StateReader& state, const std::string& key) {
-  Record record;
-  record.ParseFromString(state.get(key).value_or(""));
-  return record;
+  return ledger::Transaction(state).load<Record>(key).value_or(Record());
 }
 
 std::string after_key_registration(const StateReader& state, const v1::KeyRegister& event) {
@@ -122,17 +121,10 @@ std::string step_on_behalf(const v1::CertificateRecord& certificate, guidance::U
     // `receipt.record` takes the place of the arrival and the confirmation.
     if (step.event->name == "cert.arrive" || step.event->name == "receipt.confirm") continue;
     if (step.event->option->signed_by() != v1::EventOption::OWN_KEY && party != step.party)
-      return absl::StrCat(" Next for ", party, ", when ", step.party, " reports it: ", command_of(*step.event), " (",
-                          step.event->option->help(), ").");
+      return absl::StrCat(" Next for ", party, ", when ", step.party, " reports it: ", command_of(step.event->name),
+                          " (", step.event->option->help(), ").");
   }
   return "";
-}
-
-std::string after_past_review(const StateReader& state) {
-  if (!has_feature(stored_or_empty<v1::NetworkRecord>(state, "network").rules().number(), RulesFeature::kReviewRounds))
-    return "";
-  return "Next: the team's leader or the Chair confirms the review, which counts only from then on (kimberlite review "
-         "confirm).";
 }
 
 }  // namespace
@@ -157,7 +149,10 @@ std::string next_step(const StateReader& state, const v1::Event& event, const st
     return absl::StrCat("The write-off ", entry.id(), " removed ",
                         format_hundredths_grouped(entry.weight_centicarats()),
                         " ct from stock. To undo it: kimberlite correct write-off ", entry.id(), " --cause REASON");
-  if (event_name(event) == "review.record") return after_past_review(state);
+  if (event_name(event) == "review.record" && facts::is_in_force(state, RulesFeature::kReviewRounds))
+    return "Next: the team's leader or the Chair confirms the review, which counts only from then on (kimberlite "
+           "review "
+           "confirm).";
   return next_step(event_name(event));
 }
 
@@ -179,7 +174,7 @@ std::string next_step(const v1::CertificateRecord& certificate, guidance::Unconn
     return absl::StrCat(
         text, " The certificate closes only when both sides have agreed. Next for ",
         certificate.closing(0) == certificate.exporter() ? certificate.importer() : certificate.exporter(), ": ",
-        command_of(*event_kind_named("cert.close")), ".");
+        command_of("cert.close"), ".");
   const std::string cause = cause_of_recorded_hold(certificate);
   if (!cause.empty()) text += " The goods are on hold: " + printable(cause) + (cause.ends_with('.') ? "" : ".");
   if (certificate.presented_twice())
@@ -187,7 +182,7 @@ std::string next_step(const v1::CertificateRecord& certificate, guidance::Unconn
             std::string(printed_number_of(certificate.number())) + "). A confirmation needs --cause.";
   else if (!cause.empty() && !certificate.has_contest())
     return text + " Next for " + certificate.importer() + ": check whether the goods may be imported. If not, run " +
-           command_of(*event_kind_named("receipt.refuse")) + " or " + command_of(*event_kind_named("cert.seize")) + ".";
+           command_of("receipt.refuse") + " or " + command_of("cert.seize") + ".";
   const std::int64_t less = certificate.weight_centicarats() - certificate.received_centicarats();
   if (certificate.received_ms() != 0 && less > 0)
     text += " The received weight is " + format_hundredths(less) + " ct less than declared.";
@@ -195,7 +190,8 @@ std::string next_step(const v1::CertificateRecord& certificate, guidance::Unconn
     if (has_stop && std::ranges::count(kStepsThatReleaseGoods, std::string_view(step.event->name)) > 0)
       text += " A stop is open, so do not release the goods (kimberlite show " + certificate.number() + ").";
     else
-      text += " Next for " + step.party + ": " + command_of(*step.event) + " (" + step.event->option->help() + ").";
+      text +=
+          " Next for " + step.party + ": " + command_of(step.event->name) + " (" + step.event->option->help() + ").";
   return text + step_on_behalf(certificate, sides);
 }
 

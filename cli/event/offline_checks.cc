@@ -56,14 +56,12 @@ Result<void> check_signable_offline(const GenesisDocument& genesis, const EventD
                 "no node responded, so the ledger cannot supply the defaults of these options",
                 std::string("Give their values") + (can_clear ? " (--clear for none)" : "") +
                     ", or run the command where a node can be reached.");
-  RemoteState founding = genesis_records(genesis);
+  const RemoteState founding = genesis_records(genesis);
   v1::StockWriteOff write_off;
   const bool is_write_off = completed.other().UnpackTo(&write_off);
   for (const v1::Source& source : is_write_off ? write_off.sources() : completed.certificate_issue().sources()) {
-    const auto is_paper = [&](const StateReader& state) {
-      return is_listed_as_unconnected(state, prefix_holder_now(state, source.number()));
-    };
-    if (is_certificate_number(source.number()) && founding.read(is_paper).value())
+    const std::string exporter = prefix_holder_now(founding.reader(), source.number());
+    if (is_certificate_number(source.number()) && is_listed_as_unconnected(founding.reader(), exporter))
       return std::unexpected(id_needed_offline(source.number(), draft.party));
   }
   if (!prepare::asks_for_allocation(completed)) return {};

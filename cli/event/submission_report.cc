@@ -216,13 +216,9 @@ ExitCode report_key_replacement(const Context& context, const std::string& party
 
 /// Prints the result of a `document add` that needed no event.
 ExitCode print_unchanged_document(const Context& context, const Attachments& added, bool dry_run) {
-  if (context.options.json) {
-    context.out << json::object{{"outcome", "unchanged"}, {"action", kDocumentAddEvent}, {"documents", added.to_json()}}
-                << '\n';
-    return ExitCode::kOk;
-  }
-  context.out << "The ledger already lists this document with these readers, so no event is needed.\n";
-  if (!dry_run) added.print_result(context.out);
+  context.print({{"outcome", "unchanged"}, {"action", kDocumentAddEvent}, {"documents", added.to_json()}},
+                "The ledger already lists this document with these readers, so no event is needed.\n");
+  if (!dry_run && !context.options.json) added.print_result(context.out);
   return ExitCode::kOk;
 }
 
@@ -261,11 +257,8 @@ std::optional<ExitCode> resume_key_replacement(const Context& context, const Eve
   return report_key_replacement(context, arguments.party, Verdict{}, arguments, [&](json::object result) {
     result["outcome"] = "unchanged";
     result["action"] = kReplaceEvent;
-    if (context.options.json)
-      context.out << result << '\n';
-    else
-      context.out << "The root key was already replaced at " << format_time(*time)
-                  << ", with this new recovery key, so it is NOT replaced again.\n";
+    context.print(result, "The root key was already replaced at " + format_time(*time) +
+                              ", with this new recovery key, so it is NOT replaced again.\n");
   });
 }
 

@@ -44,8 +44,7 @@ Result<void> check_can_rotate(const Context& context, const GenesisDocument& gen
 Result<void> check_not_just_rotated(const Context& context, const ClientConfig& config, const GenesisDocument& genesis,
                                     const v1::ViewingKeyRecord& record) {
   if (record.from_ms() <= genesis.genesis->genesis_time_ms() && record.earlier().empty()) return {};
-  TRY_ASSIGN(const auto status,
-             call_any_node(config, context.timeout_ms(), [](NodeClient& node) { return node.status(); }));
+  TRY_ASSIGN(const auto status, status_of_any_node(config, context.timeout_ms()));
   if (status.ledger_time_ms() >= record.from_ms() + ledger::kPreviousViewingKeyDays * kDayMs) return {};
   return fail(Reason::BAD_REQUEST, "--force",
               record.participant() + " already registered viewing key " + std::to_string(record.serial()) + " at " +
@@ -55,25 +54,13 @@ Result<void> check_not_just_rotated(const Context& context, const ClientConfig& 
               "once, and pending corrections of prices may have to be withdrawn and proposed again.");
 }
 
-/// Copies the key to the participant's node on this machine. Returns the path of the copy, or "" if there is no such
-/// node.
-Result<std::filesystem::path> copy_to_node(const Context& context, const std::optional<LocalNode>& node,
-                                           bool is_required, const std::filesystem::path& file, const ViewingKey& key) {
-  if (!node) return std::filesystem::path();
-  auto copy = install_viewing_key(*node, file.filename().string(), key);
-  if (copy || is_required) return copy;
-  context.err << "warning: the node did not get the key: " << copy.error().to_string() << '\n';
-  return std::filesystem::path();
-}
-
 }  // namespace
 
 Result<std::uint64_t> submit_key_event(const Context& context, std::string_view action, const std::string& file,
                                        const std::string& party, std::optional<Reason> already_sent) {
   TRY_ASSIGN(auto config, load_client_config(context.options));
   TRY_ASSIGN(auto genesis, load_home_genesis(context.options));
-  const auto verb =
-      std::ranges::find_if(event_verbs(), [&](const EventVerb& one) { return one.event->name == action; });
+  const auto verb = std::ranges::find(event_verbs(), event_kind_named(action), &EventVerb::event);
   EventArguments arguments;
   arguments.first = file;
   arguments.party = party;
@@ -128,13 +115,15 @@ Result<RotatedViewingKey> rotate_viewing_key(const Context& context, const Viewi
                 << " already exists, so its key is registered instead of a new one. If others may know that key, "
                    "rotate again with --force.\n";
   TRY_ASSIGN(const auto key, find_or_create_viewing_key(file));
-  TRY_ASSIGN(auto node_file, copy_to_node(context, node, names_node, file, key));
+  const auto copy = node ? install_viewing_key(*node, file.filename().string(), key) : std::filesystem::path();
+  if (names_node) TRY(copy);
+  if (!copy) context.err << "warning: the node did not get the key: " << copy.error().to_string() << '\n';
   if (!resumed) TRY(write_new_file(marker, ""));
   TRY_ASSIGN(const std::uint64_t height,
              is_registered ? Result<std::uint64_t>(0)
                            : submit_key_event(context, "key.viewing", to_hex(key.public_key()), party));
   std::filesystem::remove(marker, status);
-  return RotatedViewingKey{serial, to_hex(key.public_key()), file, std::move(node_file), height};
+  return RotatedViewingKey{serial, to_hex(key.public_key()), file, copy.value_or(""), height};
 }
 
 }  // namespace kimberlite::cli
