@@ -24,13 +24,9 @@ constexpr std::int64_t kTokenReuseMs = 60'000;
 /// future.
 constexpr std::int64_t kClockCorrectionMaxMs = kDayMs;
 
-struct KeyLocation {
-  std::string party;
-  std::filesystem::path file;
-};
-
 /// Finds the key file for a --read-as value such as "BW", "EC/EC-BE-ANTWERP" or "IN/IN-T-0007".
-Result<KeyLocation> locate_named_key(const std::filesystem::path& keys, const std::string& text) {
+Result<std::shared_ptr<const AccessKey>> named_access_key(const std::filesystem::path& keys, const std::string& text,
+                                                          const GenesisDocument& genesis) {
   const std::size_t slash = text.find('/');
   const std::string party = text.substr(0, slash);
   const std::string holder = slash == std::string::npos ? "" : text.substr(slash + 1);
@@ -41,7 +37,7 @@ Result<KeyLocation> locate_named_key(const std::filesystem::path& keys, const st
     if (!holder.empty() && !std::filesystem::exists(file, status)) file = keys / party / (kind + holder + ".key");
   if (!std::filesystem::exists(file, status))
     return fail(Reason::BAD_REQUEST, file.string(), "the key file does not exist", "Check --read-as and --home.");
-  return KeyLocation{party, file};
+  return std::make_shared<const AccessKey>(party, file, genesis.chain_id);
 }
 
 /// Ranks a key file for signing access tokens; lower is better. Keys without a passphrase come first. Among keys that
@@ -69,18 +65,18 @@ bool is_founder(const v1::Genesis& genesis, const std::string& party) {
 
 /// Returns the best key in the home folder for signing access tokens. Among keys of equal rank, prefers that of a
 /// founding participant, because other parties may not be admitted yet.
-std::optional<KeyLocation> default_key_location(const std::filesystem::path& keys, const v1::Genesis& genesis) {
+std::shared_ptr<const AccessKey> default_access_key(const std::filesystem::path& keys, const GenesisDocument& genesis) {
   std::set<std::tuple<int, bool, std::string, std::filesystem::path>> candidates;
   std::error_code status;
   for (const auto& folder : std::filesystem::directory_iterator(keys, status)) {
     const std::string party = folder.path().filename().string();
     for (const auto& file : std::filesystem::directory_iterator(folder.path(), status))
       if (const auto ranked = key_preference(file.path()))
-        candidates.emplace(*ranked, !is_founder(genesis, party), party, file.path());
+        candidates.emplace(*ranked, !is_founder(*genesis.genesis, party), party, file.path());
   }
-  if (candidates.empty()) return std::nullopt;
+  if (candidates.empty()) return nullptr;
   const auto& [key_rank, joined_later, party, file] = *candidates.begin();
-  return KeyLocation{party, file};
+  return std::make_shared<const AccessKey>(party, file, genesis.chain_id);
 }
 
 }  // namespace
@@ -119,12 +115,7 @@ Result<std::shared_ptr<const AccessKey>> load_access_key(const GlobalOptions& op
 Result<std::shared_ptr<const AccessKey>> load_document_access_key(const GlobalOptions& options,
                                                                   const GenesisDocument& genesis) {
   const std::filesystem::path keys = std::filesystem::path(options.home) / "keys";
-  if (options.read_as.empty()) {
-    const auto first = default_key_location(keys, *genesis.genesis);
-    return first ? std::make_shared<const AccessKey>(first->party, first->file, genesis.chain_id) : nullptr;
-  }
-  TRY_ASSIGN(const auto named, locate_named_key(keys, options.read_as));
-  return std::make_shared<const AccessKey>(named.party, named.file, genesis.chain_id);
+  return options.read_as.empty() ? default_access_key(keys, genesis) : named_access_key(keys, options.read_as, genesis);
 }
 
 Result<std::shared_ptr<const AccessKey>> load_officers_access_key(const GlobalOptions& options,

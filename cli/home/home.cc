@@ -20,17 +20,7 @@ namespace kimberlite::cli {
 namespace {
 
 /// Collects all errors in client.toml, so that they can be reported together.
-class ConfigErrors {
- public:
-  void add(const std::string& key, const std::string& what) { messages_.push_back(key + " " + what); }
-  [[nodiscard]] bool any() const { return !messages_.empty(); }
-  [[nodiscard]] std::unexpected<Error> failure(const std::string& file) const {
-    return fail(Reason::BAD_CONFIGURATION, file, absl::StrJoin(messages_, "; "));
-  }
-
- private:
-  std::vector<std::string> messages_;
-};
+using ConfigErrors = std::vector<std::string>;
 
 /// Returns HOST:PORT in canonical form. Other text is unchanged, because gRPC accepts further address formats.
 std::string address_of(std::string text) {
@@ -41,7 +31,7 @@ std::string address_of(std::string text) {
 void read_nodes(const toml::table& file, ClientConfig& config, ConfigErrors& errors) {
   const toml::table* nodes = file["nodes"].as_table();
   if (nodes == nullptr || nodes->empty()) {
-    errors.add("nodes", "must be a table with at least one node");
+    errors.emplace_back("nodes must be a table with at least one node");
     return;
   }
   for (const auto& [name, entry] : *nodes) {
@@ -54,9 +44,9 @@ void read_nodes(const toml::table& file, ClientConfig& config, ConfigErrors& err
       node.tls = (*table)["tls"].value_or(std::string());
       for (const auto& [field, ignored] : *table)
         if (field != "grpc" && field != "http" && field != "tls")
-          errors.add(key + "." + std::string(field.str()), "is not a known setting");
+          errors.push_back(key + "." + std::string(field.str()) + " is not a known setting");
     }
-    if (node.grpc.empty()) errors.add(key + ".grpc", "must be \"HOST:PORT\"");
+    if (node.grpc.empty()) errors.push_back(key + ".grpc must be \"HOST:PORT\"");
     config.nodes.push_back(std::move(node));
   }
 }
@@ -66,7 +56,8 @@ void read_submit(const toml::table& file, ClientConfig& config, ConfigErrors& er
     for (const auto& [party, entry] : *submit) {
       const std::string node = entry.value_or(std::string());
       if (config.find(node) == nullptr)
-        errors.add("submit." + std::string(party.str()), "names \"" + node + "\", which is not listed under [nodes]");
+        errors.push_back("submit." + std::string(party.str()) + " names \"" + node +
+                         "\", which is not listed under [nodes]");
       config.submit.emplace(std::string(party.str()), node);
     }
   }
@@ -75,8 +66,7 @@ void read_submit(const toml::table& file, ClientConfig& config, ConfigErrors& er
 }  // namespace
 
 const NodeAddress* ClientConfig::find(std::string_view name) const {
-  const auto found =
-      std::find_if(nodes.begin(), nodes.end(), [&](const NodeAddress& node) { return node.name == name; });
+  const auto found = std::ranges::find(nodes, name, &NodeAddress::name);
   return found == nodes.end() ? nullptr : &*found;
 }
 
@@ -108,13 +98,13 @@ Result<ClientConfig> parse_client_config(std::string_view toml_text, const std::
   ConfigErrors errors;
   for (const auto& [key, ignored] : file)
     if (key != "default_node" && key != "nodes" && key != "submit")
-      errors.add(std::string(key.str()), "is not a known setting");
+      errors.push_back(std::string(key.str()) + " is not a known setting");
   read_nodes(file, config, errors);
   read_submit(file, config, errors);
   config.default_node = file["default_node"].value_or(std::string());
   if (config.find(config.default_node) == nullptr)
-    errors.add("default_node", "must name a node listed under [nodes], not \"" + config.default_node + "\"");
-  if (errors.any()) return errors.failure(file_name);
+    errors.push_back("default_node must name a node listed under [nodes], not \"" + config.default_node + "\"");
+  if (!errors.empty()) return fail(Reason::BAD_CONFIGURATION, file_name, absl::StrJoin(errors, "; "));
   return config;
 }
 

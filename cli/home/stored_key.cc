@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstring>
 #include <utility>
 
 #include "cli/home/files.h"
@@ -78,10 +77,6 @@ std::string user_comments(std::string_view text) {
   return comments;
 }
 
-std::unexpected<Error> key_file_io_error(const std::filesystem::path& path, const std::string& what, int error) {
-  return fail(Reason::STORE_IO, path.string(), what + ": " + std::strerror(error));
-}
-
 }  // namespace
 
 Result<StoredKey> parse_key_file(std::string_view text, const std::string& name) {
@@ -101,9 +96,7 @@ Result<StoredKey> parse_key_file(std::string_view text, const std::string& name)
           "If an e-mail program or editor wrapped a long line, join its parts again. Otherwise begin the line with #.");
     if (stored)
       return fail(Reason::BAD_REQUEST, name, "the file contains more than one key", "Put each key in its own file.");
-    auto key = key_of_line(line, name);
-    if (!key) return key;
-    stored = *std::move(key);
+    TRY_ASSIGN(stored, key_of_line(line, name));
   }
   if (!stored) return fail(Reason::BAD_REQUEST, name, "the file contains no key", "Check that this is a key file.");
   stored->commented_public_key = commented_public_key;
@@ -167,7 +160,7 @@ Result<void> rewrite_key(const std::filesystem::path& path, const SecretKey& key
   const auto file = std::filesystem::canonical(path, status);  // Rewrite a symlink's target, not the link.
   struct stat old{};
   if (status || ::stat(file.c_str(), &old) != 0)
-    return key_file_io_error(path, "cannot find the file", status ? status.value() : errno);
+    return io_failure(path, "cannot find the file", status ? status.value() : errno);
   // Check the file again. While the user typed the passphrase, `key replace` may have moved the recovery key into it.
   // That would be the key's only copy, so it must not be overwritten.
   TRY_ASSIGN(const auto there, load_key(file));
@@ -186,7 +179,7 @@ Result<void> rewrite_key(const std::filesystem::path& path, const SecretKey& key
   TRY(rewritten.append(whole.view()));
   // Preserve the owner when root rewrites another user's file.
   if (old.st_uid != ::geteuid() && ::fchown(rewritten.descriptor(), old.st_uid, old.st_gid) != 0)
-    return key_file_io_error(path, "cannot replace the file, so it is unchanged", errno);
+    return io_failure(path, "cannot replace the file, so it is unchanged", errno);
   return rewritten.publish(IfExists::kReplace);
 }
 

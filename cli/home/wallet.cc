@@ -45,12 +45,8 @@ std::vector<std::string> Wallet::parties() const {
 }
 
 std::vector<std::pair<std::string, PublicKey>> Wallet::official_keys(const std::string& party) const {
-  std::vector<std::string> files;
-  std::error_code status;
-  for (const auto& entry : std::filesystem::directory_iterator(keys_ / party, status))
-    if (std::string file = entry.path().filename().string(); file.starts_with("body-") && file.ends_with(".key"))
-      files.push_back(std::move(file));
-  std::ranges::sort(files);
+  const std::set<std::string> offices = key_files(party, "body-");
+  std::vector<std::string> files(offices.begin(), offices.end());
   files.push_back(top_level_key_file(party));
   std::vector<std::pair<std::string, PublicKey>> keys;
   std::ostringstream ignored_warnings;

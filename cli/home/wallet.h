@@ -44,9 +44,7 @@ class Wallet {
   Result<Signer> administrator(const std::string& participant, const std::string& name) {
     return signer(participant, "administrator-" + name + ".key");
   }
-  Result<Signer> observer(const std::string& code) { return signer(code, "observer.key"); }
   Result<Signer> clock() { return signer("CLOCK", "clock.key"); }
-  Result<Signer> sanctions() { return signer("UNSC", "sanctions.key"); }
   /// Returns the key at the top of the party's key hierarchy: a root, observer, clock or sanctions key.
   Result<Signer> top_level_key(const std::string& party) { return signer(party, top_level_key_file(party)); }
   /// Returns the file name of the party's top-level key.

@@ -18,7 +18,7 @@ class DocumentAudiences : public testing::TestWithParam<bool> {};
 TEST_P(DocumentAudiences, OnlyTheKeyDecidesWhoGetsAFile) {
   DocumentNetwork network({.members_only = GetParam()});
   start_ready(network);
-  const cli::Signer observer = network.wallet().observer("WDC").value();
+  const cli::Signer observer = network.wallet().top_level_key("WDC").value();
   const cli::Signer trader = network.wallet().trader("BW", "BW-TRADER-01").value();
   const std::string before = "claimed before its owner adds it";
   const std::string after = "claimed after its owner adds it";

@@ -167,7 +167,7 @@ class Readers : public testing::Test {
 
   static cli::Signer signer(Requester requester) {
     cli::Wallet& wallet = network_->wallet();
-    if (requester == kObserver) return wallet.observer("WDC").value();
+    if (requester == kObserver) return wallet.top_level_key("WDC").value();
     if (requester == kNamedTrader || requester == kOtherTrader)
       return wallet.trader("IN", requester == kNamedTrader ? "IN-TRADER-01" : "IN-TRADER-02").value();
     return wallet.office("EC", "EC-AUTHORITY").value();

@@ -83,7 +83,7 @@ class ConfidentialValues : public testing::Test {
   static Client trader(const std::string& code, const std::string& name) {
     return {name, network_->wallet().trader(code, name).value()};
   }
-  static Client observer() { return {"an observer", network_->wallet().observer("WDC").value()}; }
+  static Client observer() { return {"an observer", network_->wallet().top_level_key("WDC").value()}; }
   static Client anonymous() { return {"an anonymous client of a proxy", {}, "X-Forwarded-For: 203.0.113.9\r\n"}; }
   /// Returns the clients that fail the gate at Botswana's node, although they can read the whole log.
   static std::vector<Client> log_readers() {

@@ -81,7 +81,7 @@ TEST_F(OfficeAccess, OnlyOwnOfficersAndTheTraderItselfSeeACompany) {
   submit(root_, {{"action", "key.revoke"}, {"public_key", office_.key->public_key().hex()}});
   const cli::Signer foreign_root = network_.wallet().root("EC").value();
   const cli::Signer foreign_trader = network_.wallet().trader("EC", "EC-TRADER-01").value();
-  const cli::Signer observer = network_.wallet().observer("WDC").value();
+  const cli::Signer observer = network_.wallet().top_level_key("WDC").value();
   const std::vector<std::pair<test::Signer, unsigned>> refused{{{}, 403},
                                                                {caller_of(foreign_root), 403},
                                                                {caller_of(foreign_trader), 403},

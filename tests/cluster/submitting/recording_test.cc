@@ -126,7 +126,7 @@ TEST_F(RecordingOnANode, AnOfficeRecordsConfirmsAndReexportsByThePrintedNumber) 
   EXPECT_TRUE(own_list.contains("AO-0000124-IN") && !own_list.contains("AO-0000124-AE")) << own_list;
   EXPECT_TRUE(request(&trader, "/v1/record/certificate/AO-0000124-IN").body.contains("7654.32"));
   EXPECT_EQ(request(&trader, "/v1/record/certificate/AO-0000124-AE").status, 403U);
-  const cli::Signer observer = network_.wallet().observer("WDC").value();
+  const cli::Signer observer = network_.wallet().top_level_key("WDC").value();
   const std::string observed = request(&observer, "/v1/record/certificate/AO-0000124-IN").body;
   EXPECT_TRUE(observed.contains("10.00") && !observed.contains("7654")) << observed;
 

@@ -46,9 +46,9 @@ TEST(NetworkNew, WritesAWholeNetwork) {
   }
   Wallet wallet(out / "keys");
   EXPECT_EQ(std::string(wallet.clock()->key->public_key().view()), genesis->genesis->clock_key());
-  EXPECT_TRUE(wallet.sanctions().has_value());
-  EXPECT_TRUE(wallet.observer("WDC").has_value());
-  EXPECT_TRUE(wallet.observer("CSC").has_value());
+  EXPECT_TRUE(wallet.top_level_key("UNSC").has_value());
+  EXPECT_TRUE(wallet.top_level_key("WDC").has_value());
+  EXPECT_TRUE(wallet.top_level_key("CSC").has_value());
   EXPECT_TRUE(wallet.trader("EC", "EC-TRADER-03").has_value());
   const auto client = test::must(parse_client_config(*read_file(out / "client.toml"), "client.toml"));
   EXPECT_EQ(client->default_node, "BW");
