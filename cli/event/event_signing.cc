@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <span>
 #include <system_error>
 #include <utility>
 
@@ -27,7 +28,6 @@
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/dry_run.h"
 #include "node/prepare/request/completion_request.h"
-#include "node/prepare/warnings/document_warnings.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
 #include "proto/crypto/digest.h"
@@ -165,7 +165,7 @@ Result<v1::Event> void_replaced_record(EventSession& session, SignedEvent& recor
 
 /// Sets the review and the event to sign. Returns the events that must precede it in its envelope.
 Result<std::vector<v1::Event>> review_draft(EventSession& session, const EventDraft& draft, const Signer& signer,
-                                            SignedEvent& result) {
+                                            std::span<const v1::Event> documents, SignedEvent& result) {
   CommandPreparer command{session, result};
   // A trader's messages are for the officers of its government.
   if (event_kind_named(event_name(draft.event))->option->signed_by() != v1::EventOption::TRADER)
@@ -179,8 +179,9 @@ Result<std::vector<v1::Event>> review_draft(EventSession& session, const EventDr
                                .day = local_civil_day(),
                                .party = signer.party,
                                .happens_today = session.arguments.save.empty()};
-  const prepare::Intention intention{prepare::Way::kCommand, draft.event, draft.typed, office,
-                                     std::string(result.key.view())};
+  prepare::Intention intention{prepare::Way::kCommand, draft.event, draft.typed, office,
+                               std::string(result.key.view())};
+  intention.documents = documents;
   TRY_ASSIGN(result.review, command.read([&](const auto& view) { return command.preparer.review(view, intention); }));
   if (!session.status) TRY(check_signable_offline(session.genesis, draft, result.review.event));
   TRY(encrypt_reviewed(session, draft.typed, result));
@@ -218,13 +219,7 @@ Result<SignedEvent> sign_draft(EventSession& session, EventDraft& draft) {
                               !session.status};
   TRY_ASSIGN(const auto documents, session.attachments.prepare(signer, network, event));
   SignedEvent result{.party = signer.party, .key = signer.key->public_key(), .event = event};
-  TRY_ASSIGN(auto events, review_draft(session, draft, signer, result));
-  if (session.status && !documents.empty()) {
-    const auto warning = session.ledger.read_stored(signer.party, [&](const StateReader& state) {
-      return prepare::document_quota_warning(state, documents, {signer.party, session.ledger_time});
-    });
-    if (warning && *warning) result.review.advice.warnings.push_back(**warning);
-  }
+  TRY_ASSIGN(auto events, review_draft(session, draft, signer, documents, result));
   if (result.review.refusal) return result;
   events.push_back(result.event);
   events.insert(events.end(), documents.begin(), documents.end());

@@ -19,6 +19,7 @@
 #include "node/prepare/rows/references.h"
 #include "node/prepare/seals.h"
 #include "node/prepare/stock/write_offs.h"
+#include "node/prepare/warnings/document_warnings.h"
 #include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 
@@ -177,6 +178,8 @@ Advice Preparer::advice_from_ledger(const LedgerView& ledger, const Intention& i
   if (auto similar = is_single(intention.way) ? write_offs_.check_single(signer, result.event) : std::nullopt)
     advice.warnings.push_back(*std::move(similar));
   if (result.allocation) std::ranges::move(warnings_about(*result.allocation), std::back_inserter(advice.warnings));
+  if (auto quota = document_quota_warning(ledger.visible, intention.documents, signer))
+    advice.warnings.push_back(*std::move(quota));
   return advice;
 }
 

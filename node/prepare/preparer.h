@@ -40,6 +40,7 @@ struct Intention {
   bool keeps_consignee_name = false;  ///< As in SigningParty.
   bool is_of_register = false;        ///< As in Circumstances.
   std::span<const std::string> despite = {};  ///< As in Circumstances.
+  std::span<const v1::Event> documents = {};  ///< The document.add events that follow it in its envelope.
 };
 
 /// A completed event with plaintext prices, and what its signer must know first.
