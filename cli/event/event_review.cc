@@ -136,14 +136,13 @@ std::optional<v1::CorrectionRecord> forecast_correction(EventSession& session, S
 }
 
 void warn_about_quorum(EventSession& session, SignedEvent& subject) {
-  if (session.arguments.quorum_checked || !session.status || is_routine_event(subject.event)) return;
+  if (session.arguments.quorum_checked || !session.status) return;
   const prepare::LedgerStatus status(*session.status);
   const auto change = session.ledger.read_stored(subject.party, [&](const StateReader& state) {
     return prepare::validator_change_by(state, {subject.party, subject.key, status.block, status.chain_id},
                                         subject.event);
   });
-  // Observers and applicants may be denied read access, but their events never change the validator set.
-  if (!change && change.error().reason != Reason::NOT_A_PARTICIPANT)
+  if (!change)
     subject.warn(session.context,
                  "could not check whether this event stops the network: " + change.error().to_string());
   if (!change || !*change) return;
@@ -160,7 +159,7 @@ void show_completion(const Context& context, const prepare::Review& review) {
 
 void show_event(EventSession& session, SignedEvent& subject, const v1::Event& event, const EventDraft* draft) {
   const Context& context = session.context;
-  if (context.options.json || (!session.asks() && is_routine_event(event))) return;
+  if (context.options.json || (!session.asks() && prepare::is_routine_event(event))) return;
   // For a correction, show_effects() shows the record.
   const bool corrects = session.status && is_correction(session, subject.event);
   const auto referenced = corrects ? std::vector<ReferencedRecord>()

@@ -21,7 +21,6 @@
 #include "node/ledger/transaction.h"
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/rows/corrected_lines.h"
-#include "proto/base/assert.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 
@@ -114,16 +113,6 @@ std::string exporter_of(const GenesisDocument& genesis, std::string_view number)
   const auto found =
       std::ranges::find_if(prefixes, [number](const auto& entry) { return number.starts_with(entry.prefix() + "-"); });
   return found == prefixes.end() ? std::string() : found->participant();
-}
-
-bool is_routine_event(const v1::Event& event) {
-  using Option = v1::EventOption;
-  const EventKind* kind = event_kind_named(event_name(event));
-  KIMBERLITE_ASSERT(kind != nullptr, "a parsed event has a known kind");
-  if (event.other().Is<v1::KeyApprove>()) return false;
-  const Option::Signer signer = kind->option->signed_by();
-  return signer == Option::EXPORTING_BODY || signer == Option::IMPORTING_BODY || signer == Option::ANY_BODY ||
-         signer == Option::TRADER || signer == Option::CLOCK;
 }
 
 bool is_signed_by_consignee(const v1::Event& event) {

@@ -82,11 +82,6 @@ class Signers {
 /// Returns the participant that owns the certificate number's prefix in the genesis document, or "" if there is none.
 std::string exporter_of(const GenesisDocument& genesis, std::string_view number);
 
-/// Returns whether the event is routine: one that an office, a trader or the clock key of a replay network signs. Such
-/// events never approve content written by another party, and never change the validator set. `key.approve` is
-/// therefore not routine.
-bool is_routine_event(const v1::Event& event);
-
 /// Returns true if the importing trader of the event's certificate signs it.
 bool is_signed_by_consignee(const v1::Event& event);
 

@@ -112,7 +112,7 @@ Result<prepare::Review> LineReviewer::prepare_event(const ActiveLine& active, Su
   TRY_ASSIGN(prepare::Review reviewed, context_.read(active, use, can_have_prices(stated.event)));
   // Without the tables, later rows would take the lots of this one.
   if (reviewed.refusal && reviewed.refusal->reason == Reason::UNAVAILABLE) return std::unexpected(*reviewed.refusal);
-  if (context_.options.on_filled_digest && !is_routine_event(stated.event) && !reviewed.filled.empty())
+  if (context_.options.on_filled_digest && !prepare::is_routine_event(stated.event) && !reviewed.filled.empty())
     context_.options.on_filled_digest(line.number, reviewed.event, [&](const std::string& key) {
       return context_.backend.record(key, signer.party);
     });

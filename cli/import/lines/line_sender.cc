@@ -67,7 +67,7 @@ Result<std::optional<LineSender::Answered>> LineSender::sign_and_queue(ActiveLin
 
 void LineSender::enqueue(SignedBytes envelope, ActiveLine active, Attempt attempt) {
   const Submission& next = active.pending.front();
-  if (context_.options.on_validator_change && !is_routine_event(next.event)) {
+  if (context_.options.on_validator_change && !prepare::is_routine_event(next.event)) {
     RemoteState current([&](const std::string& key) { return context_.backend.record(key, next.signer.party); });
     const auto change = current.read([&](const StateReader& state) {
       return prepare::validator_change_by(state, context_.dry_run_by(next.signer, state), next.event);

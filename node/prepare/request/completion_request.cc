@@ -9,7 +9,6 @@
 #include "kimberlite/v1/stock.pb.h"
 #include "node/facts/rules_view.h"
 #include "node/facts/state_view.h"
-#include "node/ledger/lookups/participants.h"
 #include "node/prepare/advice.h"
 #include "node/prepare/corrections/defaults.h"
 #include "node/prepare/corrections/review.h"
@@ -301,11 +300,8 @@ class RequestCompleter {
             .is_of_register = one.printed() != nullptr};
   }
 
-  /// Only a member's root key or node key can change the validators, and a party's code names no key.
+  /// A request with a party's code names no key, and so gets no such warning.
   [[nodiscard]] std::optional<EventWarning> warning_about_quorum(const v1::Event& event) const {
-    if ((signer_.kind() != v1::KEY_KIND_ROOT && signer_.kind() != v1::KEY_KIND_NODE) ||
-        !ledger::is_member_at(ledger::Transaction(ledger_.stored), party_, now_))
-      return std::nullopt;
     const auto key = PublicKey::from_bytes(signer_.public_key());
     const auto change =
         key ? validator_change_by(ledger_.stored, {party_, *key, context_.status.block, context_.status.chain_id},

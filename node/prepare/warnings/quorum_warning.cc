@@ -5,10 +5,22 @@
 #include <algorithm>
 #include <utility>
 
+#include "kimberlite/v1/keys.pb.h"
+#include "kimberlite/v1/options.pb.h"
+#include "node/facts/concerns/assessor.h"
 #include "node/facts/state_view.h"
 #include "node/ledger/voting_set.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::prepare {
+
+bool is_routine_event(const v1::Event& event) {
+  using Option = v1::EventOption;
+  if (event.other().Is<v1::KeyApprove>()) return false;
+  const Option::Signer signer = event_kind_named(event_name(event))->option->signed_by();
+  return signer == Option::EXPORTING_BODY || signer == Option::IMPORTING_BODY || signer == Option::ANY_BODY ||
+         signer == Option::TRADER || signer == Option::CLOCK;
+}
 
 ValidatorSet with_replaced_key(const ValidatorSet& validators, const Validator& replacement) {
   std::vector<Validator> all = validators.all();
@@ -17,7 +29,8 @@ ValidatorSet with_replaced_key(const ValidatorSet& validators, const Validator& 
   return ValidatorSet(std::move(all));
 }
 
-std::optional<ValidatorChange> validator_change_by(const StateReader& state, DryRun run, const v1::Event& event) {
+std::optional<ValidatorChange> validator_change_by(const StateReader& state, DryRun run, const v1::Event& event) try {
+  if (is_routine_event(event)) return std::nullopt;
   const ledger::VotingSet before = ledger::voting_set(state);
   // Take the epoch from the state. The rules assert that the block's epoch matches the state's, and the epoch in a
   // node's status may be out of date.
@@ -31,6 +44,9 @@ std::optional<ValidatorChange> validator_change_by(const StateReader& state, Dry
       change.after = with_replaced_key(change.after, candidate.node);
   if (change.after.all() == change.before.all()) return std::nullopt;
   return change;
+} catch (const facts::RecordUnavailable&) {
+  // Observers and applicants may be denied read access, but their events never change the validator set.
+  return std::nullopt;
 }
 
 std::optional<EventWarning> quorum_warning(const ValidatorChange& change, const std::vector<std::string>& offline_now) {

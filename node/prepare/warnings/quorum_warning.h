@@ -14,6 +14,11 @@
 
 namespace kimberlite::prepare {
 
+/// Returns whether the event is routine: one that an office, a trader or the clock key of a replay network signs. Such
+/// events never approve content written by another party, and never change the validator set. `key.approve` is
+/// therefore not routine.
+bool is_routine_event(const v1::Event& event);
+
 struct ValidatorChange {
   ValidatorSet before;
   ValidatorSet after;
@@ -23,9 +28,9 @@ struct ValidatorChange {
 /// if that participant is not a validator.
 ValidatorSet with_replaced_key(const ValidatorSet& validators, const Validator& replacement);
 
-/// Returns how the event would change the validator set. Returns nullopt if the set would stay the same or the
-/// ledger would reject the event. Registering a new node key only prepares a change, but is treated as if the key
-/// were replaced at once. REQUIRES: the genesis state is applied.
+/// Returns how the event would change the validator set. Returns nullopt if the set would stay the same, the ledger
+/// would reject the event, or the signer may not read the records. Registering a new node key only prepares a change,
+/// but is treated as if the key were replaced at once. REQUIRES: the genesis state is applied.
 std::optional<ValidatorChange> validator_change_by(const StateReader& state, DryRun run, const v1::Event& event);
 
 /// Returns a warning if fewer than a quorum of the new validators would be online. `offline_now` has the codes of the
