@@ -16,7 +16,7 @@
 #include "node/ledger/transaction.h"
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/warnings/amendment_draft.h"
-#include "node/prepare/warnings/connection_warnings.h"
+#include "node/prepare/warnings/event_check.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 
@@ -176,16 +176,15 @@ Advice advise(const AdviceContext& context, const v1::Event& event) {
                 .concerns = concerns_before(context, event),
                 .releases_goods = releases_goods(event)};
   DeclaredLots unlisted;
-  add_connection_warnings(context.state, event, context.signer, context.lots != nullptr ? *context.lots : unlisted,
-                          advice.warnings);
+  const EventCheck check{context.state, event, context.signer, advice.warnings};
+  add_connection_warnings(check, context.lots != nullptr ? *context.lots : unlisted);
   if (context.repeats != nullptr)
     if (auto repeat = context.repeats->check(context.state, context.signer, event))
       advice.warnings.insert(advice.warnings.begin(), *std::move(repeat));
   if (context.is_weight_copied && reports_received_weight(event))
-    advice.warnings.push_back({"weight_copied",
-                               {},
-                               "No weight was given, so the declared weight will be signed as the weight that arrived. "
-                               "Give the weight that was measured."});
+    check.warn("weight_copied",
+               "No weight was given, so the declared weight will be signed as the weight that arrived. "
+               "Give the weight that was measured.");
   return advice;
 }
 

@@ -6,10 +6,9 @@
 
 #include "node/facts/concerns/concern.h"
 #include "node/prepare/stock/allocation.h"
-#include "node/prepare/warnings/connection_warnings.h"
-#include "node/prepare/warnings/price_warnings.h"
 #include "node/prepare/warnings/receipt_warnings.h"
 #include "node/prepare/warnings/trader_warnings.h"
+#include "node/prepare/warnings/warnings.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"

@@ -14,7 +14,7 @@
 #include "node/facts/phase.h"
 #include "node/ledger/state_key.h"
 #include "node/prepare/seals.h"
-#include "node/prepare/warnings/connection_warnings.h"
+#include "node/prepare/warnings/warnings.h"
 #include "proto/base/civil_time.h"
 #include "proto/text/event_json.h"
 

@@ -27,20 +27,16 @@ std::vector<EventWarning> warnings_about(const Allocation& allocation) {
     left_out += stop ? lot.remaining : lot.frozen;
   }
   std::vector<EventWarning> warnings;
-  if (!ids.empty()) {
-    const std::string carats = format_hundredths(left_out);
-    const std::string lots = absl::StrJoin(ids, ", ");
-    warnings.push_back({"lots_left_out",
-                        {{"carats", carats}, {"lots", lots}},
-                        absl::StrCat("The allocation leaves out stopped or frozen stock, including ", carats, " ct in ",
-                                     lots, ". Check that these goods are not from there.")});
-  }
+  if (!ids.empty())
+    warnings.push_back(make_warning("lots_left_out",
+                                    "The allocation leaves out stopped or frozen stock, including {carats} ct in "
+                                    "{lots}. Check that these goods are not from there.",
+                                    {{"carats", format_hundredths(left_out)}, {"lots", absl::StrJoin(ids, ", ")}}));
   if (allocation.skips_small_lots && !allocation.refusal)
-    warnings.push_back(
-        {"small_lots_skipped",
-         {{"limit", kRepeatedMax}},
-         absl::StrCat("A certificate can have at most ", kRepeatedMax,
-                      " sources, so the smallest of the old lots stay in stock, and newer ones are taken.")});
+    warnings.push_back(make_warning("small_lots_skipped",
+                                    "A certificate can have at most {limit} sources, so the smallest of the old lots "
+                                    "stay in stock, and newer ones are taken.",
+                                    {{"limit", kRepeatedMax}}));
   if (!allocation.producer.empty())
     warnings.push_back({kOwnProduction, {{"party", allocation.producer}}, own_production_advice(allocation.producer)});
   return warnings;

@@ -232,15 +232,14 @@ class MovePlanner {
         source.set_weight_centicarats(weight);
       }
       if (!add(make_event(entry))) return std::nullopt;
-      const std::string carats = format_hundredths(one.moved);
-      const std::string date = format_date(entry.write_off_day());
-      const std::string from = absl::StrJoin(one.from, ", ");
-      const std::string to = absl::StrJoin(one.to, ", ");
-      move.warnings.push_back(
-          {"write_off_moved",
-           {{"id", id}, {"carats", carats}, {"date", date}, {"from", from}, {"to", to}},
-           absl::StrCat("Signing also moves ", carats, " ct of the write-off ", id, " (", date, ") from ", from, " to ",
-                        to, ". Its weight, date and trader stay the same.")});
+      move.warnings.push_back(make_warning("write_off_moved",
+                                           "Signing also moves {carats} ct of the write-off {id} ({date}) from {from} "
+                                           "to {to}. Its weight, date and trader stay the same.",
+                                           {{"id", id},
+                                            {"carats", format_hundredths(one.moved)},
+                                            {"date", format_date(entry.write_off_day())},
+                                            {"from", absl::StrJoin(one.from, ", ")},
+                                            {"to", absl::StrJoin(one.to, ", ")}}));
       warn_of_other_owners(ledger_.visible, entry.trader(), entry.sources(), move.warnings);
     }
     return move;

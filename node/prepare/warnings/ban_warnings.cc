@@ -1,12 +1,15 @@
-#include "node/prepare/warnings/ban_warnings.h"
-
+// Warns before a participant changes an import ban so that goods pass which it stopped before.
+//
+// - "ban_lifted", "ban_gap": a ban is lifted, or imposed again with a later start. Their names end with "_final" under
+//   rules that cannot backdate a ban.
+// - "ban_narrowed", "ban_starts_later", "ban_exceptions": what an amendment gives up.
+// - "shipped_before_ban", "redated_into_ban": a stated date decides whether a ban covers the goods.
 #include <algorithm>
 #include <optional>
 #include <string>
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/measures.pb.h"
-#include "node/facts/rules_view.h"
 #include "node/ledger/certificate/ship.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
@@ -14,10 +17,9 @@
 #include "node/ledger/lookups/import_bans.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/recording/printed_certificates.h"
-#include "node/ledger/transaction.h"
 #include "node/prepare/changed_ban.h"
+#include "node/prepare/warnings/event_check.h"
 #include "proto/base/civil_time.h"
-#include "proto/messages/event.h"
 #include "proto/rules_features.h"
 
 namespace kimberlite::prepare {
@@ -29,23 +31,28 @@ std::string start_date_of(const v1::BanRecord& ban) {
   return format_date(day_of(TimeMs{ban.from_ms()}));
 }
 
-EventWarning lifted_ban_warning(bool can_amend) {
-  return {can_amend ? "ban_lifted" : "ban_lifted_final",
-          {},
-          concat({"Once the ban is lifted, the goods that are under way or held under it will pass. ",
-                  can_amend ? "To change the ban, amend it instead (kimberlite ban amend)."
-                            : "Imposing it again stops neither those goods nor any that are shipped in between. Refuse "
-                              "or seize them first, or keep the ban until rules version 5 lets you amend it."})};
+void warn_of_lifted_ban(const EventCheck& check) {
+  const bool can_amend = check.rules().has(RulesFeature::kBansStateTheirStart);
+  check.warn(
+      can_amend ? "ban_lifted" : "ban_lifted_final",
+      concat({"Once the ban is lifted, the goods that are under way or held under it will pass. ",
+              can_amend ? "To change the ban, amend it instead (kimberlite ban amend)."
+                        : "Imposing it again stops neither those goods nor any that are shipped in between. Refuse "
+                          "or seize them first, or keep the ban until rules version 5 lets you amend it."}));
 }
 
-EventWarning ban_gap_warning(const v1::BanRecord& lifted, bool can_backdate) {
-  const std::string date = start_date_of(lifted);
-  return {can_backdate ? "ban_gap" : "ban_gap_final",
-          {{"date", date}},
-          concat({"This ban starts later than the lifted ban of ", date,
-                  ". Goods that were shipped in between will pass, also those that are held under the lifted ban. ",
-                  can_backdate ? "To cover them, give that date as the start date."
-                               : "This network's rules cannot backdate a ban, so tell your offices to refuse them."})};
+void warn_of_ban_gap(const EventCheck& check, const v1::BanRecord& lifted, std::int32_t start_day) {
+  const TimeMs start = start_day != 0 ? TimeMs{start_day * kDayMs}
+                                      : ledger::start_after_lifting(lifted, check.now, check.rules().rules_version);
+  if (start.value <= lifted.from_ms()) return;
+  const bool can_backdate = check.rules().has(RulesFeature::kBansStateTheirStart);
+  check.warn(
+      can_backdate ? "ban_gap" : "ban_gap_final",
+      concat({"This ban starts later than the lifted ban of {date}. Goods that were shipped in between will pass, also "
+              "those that are held under the lifted ban. ",
+              can_backdate ? "To cover them, give that date as the start date."
+                           : "This network's rules cannot backdate a ban, so tell your offices to refuse them."}),
+      {{"date", start_date_of(lifted)}});
 }
 
 bool narrows_ban(const v1::BanRecord& ban, const v1::BanAmend& amendment) {
@@ -56,42 +63,37 @@ bool narrows_ban(const v1::BanRecord& ban, const v1::BanAmend& amendment) {
          (ban.covers_unknown() && !amendment.covers_unknown());
 }
 
-void warn_of_weaker_ban(const v1::BanRecord& ban, const v1::BanAmend& amendment, std::vector<EventWarning>& warnings) {
+void warn_of_weaker_ban(const EventCheck& check, const v1::BanRecord& ban, const v1::BanAmend& amendment) {
   if (narrows_ban(ban, amendment))
-    warnings.push_back({"ban_narrowed",
-                        {},
-                        "This amendment narrows the ban. The goods that it no longer covers will pass, also those that "
-                        "are on hold. Check the HS codes, and whether exports and unknown origins are covered."});
+    check.warn("ban_narrowed",
+               "This amendment narrows the ban. The goods that it no longer covers will pass, also those that are on "
+               "hold. Check the HS codes, and whether exports and unknown origins are covered.");
   if (amendment.start_day() * kDayMs > ban.from_ms())
-    warnings.push_back({"ban_starts_later",
-                        {{"date", start_date_of(ban)}},
-                        concat({"The ban will start later than ", start_date_of(ban),
-                                ". Goods that were shipped in between will pass, also those that are on hold."})});
+    check.warn("ban_starts_later",
+               "The ban will start later than {date}. Goods that were shipped in between will pass, also those that "
+               "are on hold.",
+               {{"date", start_date_of(ban)}});
   if (amendment.allows_exceptions() && !ban.allows_exceptions())
-    warnings.push_back(
-        {"ban_exceptions",
-         {},
-         "Each of your importing offices will be able to confirm banned goods, with a published reason."});
+    check.warn("ban_exceptions",
+               "Each of your importing offices will be able to confirm banned goods, with a published reason.");
 }
 
 /// A correction of goods that could not be traded today rests on the word of its signers.
-void warn_of_past_trade(const ledger::Context& rules, const std::string& id, std::vector<EventWarning>& warnings) {
-  const auto correction = rules.transaction.find<v1::CorrectionRecord>(id);
+void warn_of_past_trade(const EventCheck& check, const std::string& id) {
+  const auto correction = check.records.find<v1::CorrectionRecord>(id);
   if (!correction) return;
   v1::CertificateRecord goods = correction->after().certificate();
   if (goods.shipped_ms() == 0 || (!correction->widens() && correction->before().certificate().shipped_ms() != 0))
     return;
   const std::string date = format_date(ledger::day_of_shipment(goods));
   goods.clear_shipped_ms();
-  if (ledger::require_may_trade(rules, goods) && ledger::require_from_open_areas(rules, goods) &&
-      ledger::require_no_ban(rules, goods))
+  if (ledger::require_may_trade(check.rules(), goods) && ledger::require_from_open_areas(check.rules(), goods) &&
+      ledger::require_no_ban(check.rules(), goods))
     return;
-  warnings.push_back(
-      {"past_trade",
-       {{"date", date}},
-       concat(
-           {"A restriction or a ban covers these goods today. Sign only if your own evidence shows that they left on ",
-            date, ", with the corrected details."})});
+  check.warn("past_trade",
+             "A restriction or a ban covers these goods today. Sign only if your own evidence shows that they left on "
+             "{date}, with the corrected details.",
+             {{"date", date}});
 }
 
 std::optional<ledger::ApplicableBan> ban_on_shipment(const ledger::Context& rules, const v1::CertificateRecord& goods) {
@@ -99,68 +101,56 @@ std::optional<ledger::ApplicableBan> ban_on_shipment(const ledger::Context& rule
                                  ledger::acting_participant(rules, goods.importer()), goods);
 }
 
-void warn_of_late_shipment(const ledger::Context& rules, const v1::Event& receipt,
-                           std::vector<EventWarning>& warnings) {
-  const auto goods = rules.transaction.find<v1::CertificateRecord>(event_certificate_number(receipt));
+void warn_of_late_shipment(const EventCheck& check) {
+  const auto goods = check.certificate();
   if (!goods) return;
-  const auto found = ban_on_shipment(rules, *goods);
-  if (!found || !ledger::may_predate_ban(*goods, found->ban, rules.rules_version)) return;
-  const std::string date = format_date(goods->ship_day());
-  warnings.push_back({"shipped_before_ban",
-                      {{"date", date}},
-                      concat({"The exporter states that the goods left on ", date,
-                              ", but entered that after the ban began. Check the date against your own evidence."})});
+  const auto found = ban_on_shipment(check.rules(), *goods);
+  if (!found || !ledger::may_predate_ban(*goods, found->ban, check.rules().rules_version)) return;
+  check.warn("shipped_before_ban",
+             "The exporter states that the goods left on {date}, but entered that after the ban began. Check the date "
+             "against your own evidence.",
+             {{"date", format_date(goods->ship_day())}});
 }
 
-void warn_of_date_under_ban(const ledger::Context& rules, const v1::CorrectCertificate& event,
-                            std::vector<EventWarning>& warnings) {
-  auto goods = rules.transaction.find<v1::CertificateRecord>(event.number());
+void warn_of_date_under_ban(const EventCheck& check, const v1::CorrectCertificate& event) {
+  auto goods = check.records.find<v1::CertificateRecord>(event.number());
   if (!goods || goods->shipped_ms() == 0 || goods->importer() != event.importer()) return;
   const bool is_recorded = !goods->printed_number().empty();
   const std::int32_t day = is_recorded ? event.issue_day() : event.ship_day();
-  if (day <= goods->ship_day() || ban_on_shipment(rules, *goods)) return;
+  if (day <= goods->ship_day() || ban_on_shipment(check.rules(), *goods)) return;
   if (is_recorded) {
     goods->set_issue_day(day);
     ledger::set_printed_shipment(*goods);
   } else {
     goods->set_shipped_ms(day * kDayMs);
   }
-  if (const auto found = ban_on_shipment(rules, *goods))
-    warnings.push_back(
-        {"redated_into_ban",
-         {{"date", start_date_of(found->ban)}},
-         concat({"With the new date, the importer's ban of ", start_date_of(found->ban),
-                 " covers these goods. Check the date, because changing it back will not exempt them."})});
+  if (const auto found = ban_on_shipment(check.rules(), *goods))
+    check.warn("redated_into_ban",
+               "With the new date, the importer's ban of {date} covers these goods. Check the date, because changing "
+               "it back will not exempt them.",
+               {{"date", start_date_of(found->ban)}});
 }
 
 }  // namespace
 
-void add_ban_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
-                      std::vector<EventWarning>& warnings) {
+void add_ban_warnings(const EventCheck& check) {
   const auto ban_before = [&](const google::protobuf::Message& change) {
-    const std::string key = changed_ban_key(change, signer.party);
-    return key.empty() ? std::nullopt : ledger::Transaction(state).load<v1::BanRecord>(key);
+    const std::string key = changed_ban_key(change, check.party);
+    return key.empty() ? std::nullopt : check.records.load<v1::BanRecord>(key);
   };
-  if (v1::CorrectSign signature; event.other().UnpackTo(&signature) && !signature.envelope_id().empty())
-    warn_of_past_trade(facts::RulesView(state, signer.ledger_time).context(), signature.id(), warnings);
-  if (!event.receipt_confirm().ban_exception().empty() || !event.receipt_supplement().ban_exception().empty())
-    warn_of_late_shipment(facts::RulesView(state, signer.ledger_time).context(), event, warnings);
-  if (v1::CorrectCertificate details; event.other().UnpackTo(&details))
-    warn_of_date_under_ban(facts::RulesView(state, signer.ledger_time).context(), details, warnings);
+  if (v1::CorrectSign signature; check.unpack(signature) && !signature.envelope_id().empty())
+    warn_of_past_trade(check, signature.id());
+  if (!check.event.receipt_confirm().ban_exception().empty() ||
+      !check.event.receipt_supplement().ban_exception().empty())
+    warn_of_late_shipment(check);
+  if (v1::CorrectCertificate details; check.unpack(details)) warn_of_date_under_ban(check, details);
   // This warning needs no record, so that a root key that signs offline gets it too.
-  if (event.other().Is<v1::BanLift>())
-    warnings.push_back(lifted_ban_warning(facts::is_in_force(state, RulesFeature::kBansStateTheirStart)));
-  if (v1::BanImpose imposed; event.other().UnpackTo(&imposed)) {
-    const auto start_after = [&](const v1::BanRecord& lifted) {
-      if (imposed.start_day() != 0) return TimeMs{imposed.start_day() * kDayMs};
-      return ledger::start_after_lifting(lifted, signer.ledger_time,
-                                         facts::RulesView(state, signer.ledger_time).context().rules_version);
-    };
-    if (const auto ban = ban_before(imposed); ban && ban->to_ms() != 0 && start_after(*ban).value > ban->from_ms())
-      warnings.push_back(ban_gap_warning(*ban, facts::is_in_force(state, RulesFeature::kBansStateTheirStart)));
-  }
-  if (v1::BanAmend amendment; event.other().UnpackTo(&amendment))
-    if (const auto ban = ban_before(amendment); ban && ban->to_ms() == 0) warn_of_weaker_ban(*ban, amendment, warnings);
+  if (check.event.other().Is<v1::BanLift>()) warn_of_lifted_ban(check);
+  if (v1::BanImpose imposed; check.unpack(imposed))
+    if (const auto ban = ban_before(imposed); ban && ban->to_ms() != 0)
+      warn_of_ban_gap(check, *ban, imposed.start_day());
+  if (v1::BanAmend amendment; check.unpack(amendment))
+    if (const auto ban = ban_before(amendment); ban && ban->to_ms() == 0) warn_of_weaker_ban(check, *ban, amendment);
 }
 
 }  // namespace kimberlite::prepare

@@ -1,5 +1,5 @@
-#include "node/prepare/warnings/connection_warnings.h"
-
+// Warns about events that would count goods twice, because the ledger already has them from before a participant
+// joined: an import that is part of its opening stock, and an export that the importer recorded from paper.
 #include <absl/strings/str_join.h>
 
 #include <cstddef>
@@ -8,15 +8,14 @@
 
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/facts/rules_view.h"
 #include "node/ledger/certificate/adoption.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
+#include "node/prepare/warnings/event_check.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
-#include "proto/messages/event.h"
 
 namespace kimberlite::prepare {
 namespace {
@@ -63,30 +62,29 @@ ConnectionRemedy remedy_for_stock(const ledger::Context& context, const v1::Cert
           "(event cert.note). Closing the shipment without adding carats needs rules version 5."};
 }
 
-void warn_of_opening_stock(const ledger::Context& context, const v1::Event& event, const std::string& party,
-                           DeclaredLots& lots, std::vector<EventWarning>& warnings) {
-  const auto certificate = context.transaction.find<v1::CertificateRecord>(event_certificate_number(event));
-  if (!certificate || !ledger::acts_for(context, party, certificate->importer()) ||
-      !leads_into_stock(context, *certificate, event))
+void warn_of_opening_stock(const EventCheck& check, DeclaredLots& lots) {
+  const auto certificate = check.certificate();
+  if (!certificate || !ledger::acts_for(check.rules(), check.party, certificate->importer()) ||
+      !leads_into_stock(check.rules(), *certificate, check.event))
     return;
   // Today's date may be only that of the entry, so it does not show when the goods arrived.
-  const std::int32_t stated = event.receipt_confirm().receipt_day();
-  auto names = lots.that_may_hold(context, *certificate, stated < day_of(context.now) ? stated : 0);
+  const std::int32_t stated = check.event.receipt_confirm().receipt_day();
+  auto names = lots.that_may_hold(check.rules(), *certificate, stated < day_of(check.now) ? stated : 0);
   if (names && names->empty()) return;
   if (names && names->size() > kWarnedLotsMax) {
     names->resize(kWarnedLotsMax);
     names->emplace_back("...");
   }
   const std::string listed = names ? absl::StrJoin(*names, ", ") : "";
-  const std::string date = format_date(opening_day(context, certificate->importer()));
-  const ConnectionRemedy remedy = remedy_for_stock(context, *certificate, event);
-  warnings.push_back(
-      {kOpeningStock,
-       {{"date", date}, {"lots", listed}, {"remedy", remedy.name}},
-       concat({"These goods were shipped before ", certificate->importer(), " joined the ledger on ", date,
-               ", so they may already be in ",
-               names ? concat({"its opening stock (", listed, ")"}) : "any opening stock that it declared",
-               ". A receipt would then count them twice. ", remedy.text})});
+  const ConnectionRemedy remedy = remedy_for_stock(check.rules(), *certificate, check.event);
+  check.warn(kOpeningStock,
+             concat({"These goods were shipped before ", certificate->importer(),
+                     " joined the ledger on {date}, so they may already be in ",
+                     names ? concat({"its opening stock (", listed, ")"}) : "any opening stock that it declared",
+                     ". A receipt would then count them twice. ", remedy.text}),
+             {{"date", format_date(opening_day(check.rules(), certificate->importer()))},
+              {"lots", listed},
+              {"remedy", remedy.name}});
 }
 
 bool may_be_opening_stock(const ledger::Context& context, const std::string& source, bool is_allocated,
@@ -100,34 +98,31 @@ bool may_be_opening_stock(const ledger::Context& context, const std::string& sou
   return !names || !names->empty();
 }
 
-void warn_of_opening_lot(const ledger::Context& context, const v1::CertificateIssue& issue, const std::string& party,
-                         DeclaredLots& lots, std::vector<EventWarning>& warnings) {
+void warn_of_opening_lot(const EventCheck& check, const v1::CertificateIssue& issue, DeclaredLots& lots) {
   if (issue.sources().empty() || issue.issue_day() == 0) return;
-  const std::int32_t joined = opening_day(context, party);
+  const std::int32_t joined = opening_day(check.rules(), check.party);
   if (issue.issue_day() >= joined) return;
   std::vector<std::string> names;
   for (const v1::Source& source : issue.sources())
-    if (names.size() < kWarnedLotsMax && may_be_opening_stock(context, source.number(), issue.allocated(), lots))
+    if (names.size() < kWarnedLotsMax && may_be_opening_stock(check.rules(), source.number(), issue.allocated(), lots))
       names.push_back(source.number());
   if (names.empty()) return;
-  const std::string listed = absl::StrJoin(names, ", ");
-  const std::string date = format_date(issue.issue_day());
-  warnings.push_back(
-      {kOpeningLot,
-       {{"date", date}, {"lots", listed}, {"remedy", issue.allocated() ? "name_lot" : ""}},
-       concat({"This re-export of ", date, " is from before you joined the ledger, and takes carats from ", listed,
-               ". If the goods left before your opening stock was counted, that deducts them twice. Then leave the ",
-               "certificate out, and ask its importer, if connected, to record it from paper.",
-               issue.allocated() ? " If they left after the count, name the lot as their source." : ""})});
+  check.warn(kOpeningLot,
+             concat({"This re-export of {date} is from before you joined the ledger, and takes carats from {lots}. If "
+                     "the goods left before your opening stock was counted, that deducts them twice. Then leave the "
+                     "certificate out, and ask its importer, if connected, to record it from paper.",
+                     issue.allocated() ? " If they left after the count, name the lot as their source." : ""}),
+             {{"date", format_date(issue.issue_day())},
+              {"lots", absl::StrJoin(names, ", ")},
+              {"remedy", issue.allocated() ? "name_lot" : ""}});
 }
 
-void warn_of_recorded_number(const ledger::Context& context, const v1::CertificateIssue& issue,
-                             const std::string& party, std::vector<EventWarning>& warnings) {
+void warn_of_recorded_number(const EventCheck& check, const v1::CertificateIssue& issue) {
   // Only an exporter that connected later can find one of its numbers recorded.
-  const auto exporter = context.transaction.find<v1::ParticipantRecord>(party);
-  if (!exporter || exporter->connected_ms() == 0 || !ledger::require_unissued(context, issue.number())) return;
-  for (const v1::CertificateRecord& record : ledger::certificates_in_use(context, issue.number())) {
-    if (record.has_contest() || record.exporter() != party) continue;
+  const auto exporter = check.records.find<v1::ParticipantRecord>(check.party);
+  if (!exporter || exporter->connected_ms() == 0 || !ledger::require_unissued(check.rules(), issue.number())) return;
+  for (const v1::CertificateRecord& record : ledger::certificates_in_use(check.rules(), issue.number())) {
+    if (record.has_contest() || record.exporter() != check.party) continue;
     const bool is_same =
         record.importer() == issue.importer() && record.weight_centicarats() == issue.weight_centicarats();
     const std::string& id = record.number();
@@ -139,7 +134,7 @@ void warn_of_recorded_number(const ledger::Context& context, const v1::Certifica
                     : "If it is the same shipment, do not issue it. Have any mistake corrected, and attest the record",
                 " with `kimberlite cert attest ", id,
                 "`. If the record is false, contest it first with `kimberlite cert contest ", id, "`."}));
-    warnings.push_back({is_same ? kRecordedExport : "recorded_number", {{"id", id}}, parts.text(), parts});
+    check.warnings.push_back({is_same ? kRecordedExport : "recorded_number", {{"id", id}}, parts.text(), parts});
   }
 }
 
@@ -152,38 +147,34 @@ ConnectionRemedy remedy_for_second_issue(const ledger::Context& context, const v
           "it has re-exported the goods, the repair needs rules version 5."};
 }
 
-void warn_of_second_issue(const ledger::Context& context, const std::string& id, std::vector<EventWarning>& warnings) {
-  const auto record = context.transaction.find<v1::CertificateRecord>(id);
+void warn_of_second_issue(const EventCheck& check) {
+  const auto record = check.certificate();
   if (!record || record->printed_number().empty()) return;
-  for (const v1::CertificateRecord& issued : ledger::certificates_in_use(context, record->printed_number())) {
+  for (const v1::CertificateRecord& issued : ledger::certificates_in_use(check.rules(), record->printed_number())) {
     if (!issued.printed_number().empty()) continue;
-    const ConnectionRemedy remedy = remedy_for_second_issue(context, issued);
-    warnings.push_back(
-        {"issued_again",
-         {{"id", issued.number()}, {"remedy", remedy.name}},
-         concat({"You have also issued ", issued.number(),
-                 " on the ledger. If both are the same shipment, attesting does not remove the duplicate. ",
-                 remedy.text})});
+    const ConnectionRemedy remedy = remedy_for_second_issue(check.rules(), issued);
+    check.warn("issued_again",
+               concat({"You have also issued {id} on the ledger. If both are the same shipment, attesting does not "
+                       "remove the duplicate. ",
+                       remedy.text}),
+               {{"id", issued.number()}, {"remedy", remedy.name}});
   }
 }
 
 }  // namespace
 
-void add_connection_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
-                             DeclaredLots& lots, std::vector<EventWarning>& warnings) {
-  const bool receives = event.has_certificate_arrive() || event.has_receipt_acknowledge() ||
-                        event.has_receipt_confirm() || event.has_receipt_supplement();
-  if (!receives && !event.has_certificate_issue() && !event.other().Is<v1::CertificateAttest>()) return;
-  facts::RulesView rules(state, signer.ledger_time);
-  if (!rules.context().has(RulesFeature::kUnconnectedParticipants)) return;
-  if (event.has_certificate_issue())
-    warn_of_opening_lot(rules.context(), event.certificate_issue(), signer.party, lots, warnings);
+void add_connection_warnings(const EventCheck& check, DeclaredLots& lots) {
+  const bool receives = check.event.has_certificate_arrive() || check.event.has_receipt_acknowledge() ||
+                        check.event.has_receipt_confirm() || check.event.has_receipt_supplement();
+  if (!receives && !check.event.has_certificate_issue() && !check.event.other().Is<v1::CertificateAttest>()) return;
+  if (!check.rules().has(RulesFeature::kUnconnectedParticipants)) return;
+  if (check.event.has_certificate_issue()) warn_of_opening_lot(check, check.event.certificate_issue(), lots);
   if (receives)
-    warn_of_opening_stock(rules.context(), event, signer.party, lots, warnings);
-  else if (event.has_certificate_issue())
-    warn_of_recorded_number(rules.context(), event.certificate_issue(), signer.party, warnings);
+    warn_of_opening_stock(check, lots);
+  else if (check.event.has_certificate_issue())
+    warn_of_recorded_number(check, check.event.certificate_issue());
   else
-    warn_of_second_issue(rules.context(), event_certificate_number(event), warnings);
+    warn_of_second_issue(check);
 }
 
 }  // namespace kimberlite::prepare

@@ -43,14 +43,11 @@ std::optional<EventWarning> document_quota_warning(const StateReader& state, std
   const auto balance = rules->context().transaction.find<v1::DocumentBalanceRecord>(signer.party);
   const std::int64_t full = ledger::yearly_document_bytes(rules->context().network.parameters());
   if (!balance || balance->bytes() * 100 >= full * kDocumentReservePercent) return std::nullopt;
-  const std::string left = quota_megabytes(balance->bytes());
-  const std::string yearly = quota_megabytes(full);
-  return EventWarning{
-      "document_quota",
-      {{"left", left}, {"yearly", yearly}},
-      ledger::concat({"This leaves only ", left, " MB of the document quota of ", signer.party, ", which refills by ",
-                      yearly, " MB a year. Keep the rest for reports, such as the annual report, and cite only ",
-                      "the digests of scans."})};
+  return make_warning("document_quota",
+                      "This leaves only {left} MB of the document quota of " + signer.party +
+                          ", which refills by {yearly} MB a year. Keep the rest for reports, such as the annual "
+                          "report, and cite only the digests of scans.",
+                      {{"left", quota_megabytes(balance->bytes())}, {"yearly", quota_megabytes(full)}});
 }
 
 }  // namespace kimberlite::prepare

@@ -1,5 +1,5 @@
-#include "node/prepare/warnings/finality_warnings.h"
-
+// Warns before the steps that cannot be taken back under the rules versions without corrections. Shipments and receipts
+// are routine, and get no such warning.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -9,13 +9,11 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/facts/rules_view.h"
-#include "node/ledger/concat.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/recording/printed_certificates.h"
-#include "node/ledger/transaction.h"
+#include "node/prepare/warnings/event_check.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
@@ -24,8 +22,6 @@
 
 namespace kimberlite::prepare {
 namespace {
-
-using ledger::concat;
 
 /// These steps are final too, although the schema asks for no extra confirmation of them.
 constexpr auto kUnmarkedFinalSteps = std::to_array<std::string_view>({"tech.issue", "tech.close", "cert.close"});
@@ -36,19 +32,17 @@ bool is_final_step(const v1::Event& event) {
          (kind->option->reversible_since() != 0 || std::ranges::count(kUnmarkedFinalSteps, kind->name) > 0);
 }
 
-void warn_of_first_draws(const StateReader& state, const v1::CertificateIssue& issue,
-                         std::vector<EventWarning>& warnings) {
+void warn_of_first_draws(const EventCheck& check, const v1::CertificateIssue& issue) {
   for (const v1::Source& source : issue.sources()) {
     if (!is_recorded_id(source.number())) continue;
-    const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(source.number());
+    const auto record = check.records.find<v1::CertificateRecord>(source.number());
     if (!record || record->drawn_centicarats() != 0 || record->vouched_by() != v1::VOUCHER_IMPORTER_ONLY) continue;
-    const std::string carats = format_hundredths(record->weight_centicarats());
-    const std::string origins = ledger::origins_of(*record).to_string();
-    warnings.push_back({"first_draw",
-                        {{"number", record->number()}, {"carats", carats}, {"origins", origins}},
-                        concat({"Once this re-export is shipped, this network cannot correct the record ",
-                                record->number(), ". Compare its weight (", carats, " ct) and origins (", origins,
-                                ") with the printed certificate first."})});
+    check.warn("first_draw",
+               "Once this re-export is shipped, this network cannot correct the record {number}. Compare its weight "
+               "({carats} ct) and origins ({origins}) with the printed certificate first.",
+               {{"number", record->number()},
+                {"carats", format_hundredths(record->weight_centicarats())},
+                {"origins", ledger::origins_of(*record).to_string()}});
   }
 }
 
@@ -65,30 +59,22 @@ bool can_be_recorded_again(const ledger::Context& context, v1::CertificateRecord
 
 }  // namespace
 
-void add_finality_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
-                           std::vector<EventWarning>& warnings) {
-  const bool is_final = is_final_step(event);
-  if ((!is_final && event.certificate_issue().sources().empty()) ||
-      facts::is_in_force(state, RulesFeature::kCorrections))
+void add_finality_warnings(const EventCheck& check) {
+  const bool is_final = is_final_step(check.event);
+  if ((!is_final && check.event.certificate_issue().sources().empty()) || check.rules().has(RulesFeature::kCorrections))
     return;
-  warn_of_first_draws(state, event.certificate_issue(), warnings);
-  const std::string id = event_certificate_number(event);
+  warn_of_first_draws(check, check.event.certificate_issue());
+  const std::string id = event_certificate_number(check.event);
   if (!is_final || !is_certificate_id(id)) return;
-  warnings.push_back(
-      {"final_step",
-       {{"number", id}},
-       concat({"This network's rules cannot undo this step. Check that ", id, " is the right certificate."})});
-  if (!event.other().Is<v1::CertificateVoidRecord>()) return;
-  const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(id);
-  if (!record || !ledger::require_recorded(*record) ||
-      can_be_recorded_again(facts::RulesView(state, signer.ledger_time).context(), *record))
-    return;
-  const std::string carats = format_hundredths(record->weight_centicarats());
-  warnings.push_back(
-      {"not_recordable",
-       {{"carats", carats}},
-       concat({"This certificate can no longer be recorded again, so you could never re-export its ", carats,
-               " ct. If the goods exist, keep the record, and attach a note with the true details."})});
+  check.warn("final_step", "This network's rules cannot undo this step. Check that {number} is the right certificate.",
+             {{"number", id}});
+  if (!check.event.other().Is<v1::CertificateVoidRecord>()) return;
+  const auto record = check.records.find<v1::CertificateRecord>(id);
+  if (!record || !ledger::require_recorded(*record) || can_be_recorded_again(check.rules(), *record)) return;
+  check.warn("not_recordable",
+             "This certificate can no longer be recorded again, so you could never re-export its {carats} ct. If the "
+             "goods exist, keep the record, and attach a note with the true details.",
+             {{"carats", format_hundredths(record->weight_centicarats())}});
 }
 
 }  // namespace kimberlite::prepare

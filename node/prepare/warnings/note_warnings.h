@@ -13,7 +13,6 @@
 
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "kimberlite/v1/controls.pb.h"
 #include "node/prepare/warnings/repeat_finder.h"
@@ -21,13 +20,8 @@
 
 namespace kimberlite::prepare {
 
-/// Appends all of these warnings but the last two, which need the tables. REQUIRES: the genesis state is applied.
-void add_note_warnings(const StateReader& state, const v1::Event& event, TimeMs now,
-                       std::vector<EventWarning>& warnings);
-
 /// Returns the id of a note that `note` repeats, or nullopt if the tables have none or are unavailable.
 std::optional<std::string> find_repeated_note(const TableLookup& tables, const v1::ProductionNote& note);
-EventWarning repeated_note_warning(const std::string& earlier_id);
 
 /// Returns "unknown_area", or nullopt if a record of `party` names `zone` or the tables are unavailable.
 std::optional<EventWarning> unknown_area_warning(const TableLookup& tables, const std::string& party,

@@ -1,16 +1,17 @@
-#include "node/prepare/warnings/party_warnings.h"
-
+// Decides which companies a certificate needs, for every client. The scheme requires a certificate to identify its
+// exporter and its importer, although the ledger's rules do not.
+//
+// - "no_exporter" and "no_importer" mean that a company is not identified. A form should not continue without it.
+// - "importer_not_enrolled" means that the importer cannot use the ledger for this shipment, which is allowed.
 #include <optional>
 #include <string>
 
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/parameters.h"
-#include "node/facts/rules_view.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/participants.h"
-#include "node/ledger/transaction.h"
-#include "node/prepare/warnings/amendment_draft.h"
+#include "node/prepare/warnings/event_check.h"
 
 namespace kimberlite::prepare {
 namespace {
@@ -39,52 +40,46 @@ Companies companies_of_record(const Record& record, const SigningParty& signer) 
   return {true, true, signer.party, record.importer_trader()};
 }
 
-std::optional<Companies> companies_in(const StateReader& state, const v1::Event& event, const SigningParty& signer) {
+std::optional<Companies> companies_in(const EventCheck& check) {
+  const v1::Event& event = check.event;
+  const SigningParty& signer = check.signer;
   if (event.has_certificate_issue()) return companies_of_export(event.certificate_issue(), signer);
   if (event.has_certificate_replace())
-    if (const auto lost =
-            ledger::Transaction(state).find<v1::CertificateRecord>(event.certificate_replace().replaces()))
+    if (const auto lost = check.records.find<v1::CertificateRecord>(event.certificate_replace().replaces()))
       return companies_of_export(*lost, signer);
-  if (v1::CertificateRecordPrinted record; event.other().UnpackTo(&record)) return companies_of_record(record, signer);
-  if (v1::CertificateAmendRecord amended; event.other().UnpackTo(&amended)) return companies_of_record(amended, signer);
-  const auto draft = amendment_draft(state, event);
+  if (v1::CertificateRecordPrinted record; check.unpack(record)) return companies_of_record(record, signer);
+  if (v1::CertificateAmendRecord amended; check.unpack(amended)) return companies_of_record(amended, signer);
+  const auto& draft = check.draft;
   if (!draft || (!draft->changes_consignee() && draft->after.exporter_trader() == draft->before.exporter_trader()))
     return std::nullopt;
   return draft->before.importer() == signer.party ? companies_of_record(draft->after, signer)
                                                   : companies_of_export(draft->after, signer);
 }
 
-void warn_of_unenrolled_importer(const StateReader& state, const std::string& importer, TimeMs now,
-                                 std::vector<EventWarning>& warnings) {
+void warn_of_unenrolled_importer(const EventCheck& check, const std::string& importer) {
   // Nobody in a participant that is not connected can enrol, and its receipt comes back on paper.
-  if (importer.empty() || ledger::is_unconnected(facts::RulesView(state, now).context(), importer)) return;
+  if (importer.empty() || ledger::is_unconnected(check.rules(), importer)) return;
   const bool needs_reason =
-      facts::receipt_policy_in_force(state, importer, now) == v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY;
-  warnings.push_back(
-      {"importer_not_enrolled",
-       {{"importer", importer}, {"needs_reason", needs_reason}},
-       concat({"The certificate names no enrolled importing trader, so the importer cannot see, acknowledge or dispute "
-               "the shipment. An office of ",
-               importer, " must confirm the receipt",
-               needs_reason ? ", and give a reason for doing so without an acknowledgement." : "."})});
+      facts::receipt_policy_in_force(check.state, importer, check.now) == v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY;
+  check.warn("importer_not_enrolled",
+             concat({"The certificate names no enrolled importing trader, so the importer cannot see, acknowledge or "
+                     "dispute the shipment. An office of {importer} must confirm the receipt",
+                     needs_reason ? ", and give a reason for doing so without an acknowledgement." : "."}),
+             {{"importer", importer}, {"needs_reason", needs_reason}});
 }
 
 }  // namespace
 
-void add_party_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
-                        std::vector<EventWarning>& warnings) {
-  const std::optional<Companies> companies = companies_in(state, event, signer);
+void add_party_warnings(const EventCheck& check) {
+  const std::optional<Companies> companies = companies_in(check);
   if (!companies) return;
   if (!companies->identifies_exporter)
-    warnings.push_back(
-        {"no_exporter", {}, "The certificate names no exporting trader, but the scheme requires it to identify one."});
+    check.warn("no_exporter", "The certificate names no exporting trader, but the scheme requires it to identify one.");
   if (!companies->identifies_importer)
-    warnings.push_back({"no_importer",
-                        {},
-                        "The certificate does not identify the importing company, but the scheme requires that. Enter "
-                        "the company's name in the web console before you print the certificate."});
-  if (companies->importer_trader.empty())
-    warn_of_unenrolled_importer(state, companies->importer, signer.ledger_time, warnings);
+    check.warn("no_importer",
+               "The certificate does not identify the importing company, but the scheme requires that. Enter the "
+               "company's name in the web console before you print the certificate.");
+  if (companies->importer_trader.empty()) warn_of_unenrolled_importer(check, companies->importer);
 }
 
 }  // namespace kimberlite::prepare

@@ -1,5 +1,4 @@
-#include "node/prepare/warnings/price_warnings.h"
-
+// Warns about events that would publish a price, or approve one that the signer cannot read.
 #include <absl/strings/ascii.h>
 
 #include <algorithm>
@@ -12,10 +11,10 @@
 #include <utility>
 
 #include "kimberlite/v1/corrections.pb.h"
-#include "node/facts/rules_view.h"
 #include "node/ledger/corrections/proposals.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/lookups/participants.h"
+#include "node/prepare/warnings/event_check.h"
 #include "proto/confidential/value.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
@@ -62,8 +61,7 @@ std::vector<std::string> published_reasons(const v1::Event& event, const google:
   return reasons;
 }
 
-bool cause_states_price(const ledger::Context& rules, const v1::Event& event, const google::protobuf::Message& message,
-                        const std::string& whole) {
+bool cause_states_price(const EventCheck& check, const google::protobuf::Message& message, const std::string& whole) {
   const google::protobuf::Descriptor& type = *message.GetDescriptor();
   const std::string cause = absl::AsciiStrToLower(whole.substr(0, kScannedCauseBytesMax));
   const std::set<std::string> numbers = numbers_in_text(cause);
@@ -77,17 +75,15 @@ bool cause_states_price(const ledger::Context& rules, const v1::Event& event, co
     return is_stated(certificate.value_cents()) || is_stated(certificate.received_value_cents()) ||
            std::ranges::any_of(certificate.hs_lines(), is_stated, &v1::HsLine::value_cents);
   };
-  if (v1::CorrectReject reject; event.other().UnpackTo(&reject)) {
-    const auto correction = rules.transaction.find<v1::CorrectionRecord>(reject.id());
+  if (v1::CorrectReject reject; check.unpack(reject)) {
+    const auto correction = check.records.find<v1::CorrectionRecord>(reject.id());
     return correction && (has_stated_price(correction->before().certificate()) ||
                           has_stated_price(correction->after().certificate()));
   }
   if (const auto* price = price_field_of(type);
       price != nullptr && is_stated(message.GetReflection()->GetInt64(message, price)))
     return true;
-  const std::string number = event_certificate_number(event);
-  if (number.empty()) return false;
-  const auto certificate = rules.transaction.find<v1::CertificateRecord>(number);
+  const auto certificate = check.certificate();
   return certificate && has_stated_price(*certificate);
 }
 
@@ -107,31 +103,26 @@ bool proposes_unopened_value(const ledger::Context& rules, const std::string& id
 
 }  // namespace
 
-void add_price_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
-                        std::vector<EventWarning>& warnings) {
-  const auto content = open_event(event);
+void add_price_warnings(const EventCheck& check) {
+  const auto content = open_event(check.event);
   v1::CorrectSign sign;
-  const bool signs = event.other().UnpackTo(&sign);
+  const bool signs = check.unpack(sign);
   if (!content) return;
-  const std::vector<std::string> reasons = published_reasons(event, *content->message);
+  const std::vector<std::string> reasons = published_reasons(check.event, *content->message);
   if (!signs && reasons.empty()) return;
-  facts::RulesView view(state, signer.ledger_time);
-  const ledger::Context& rules = view.context();
+  const ledger::Context& rules = check.rules();
   const bool hides_prices =
       ledger::has_confidential_values(rules) || rules.network.log_readers() != v1::LOG_READERS_PUBLIC;
   if (!hides_prices || !rules.has(RulesFeature::kCorrections)) return;
-  if (signs && proposes_unopened_value(rules, sign.id(), signer.party))
-    warnings.push_back(
-        {"value_unopened",
-         {},
-         "The proposed value cannot be decrypted here, so you would sign dollars that you have not seen. "
-         "Check it at your own government's node. If it does not open there, refuse the correction."});
-  if (std::ranges::any_of(
-          reasons, [&](const std::string& text) { return cause_states_price(rules, event, *content->message, text); }))
-    warnings.push_back({kPriceInText,
-                        {},
-                        "The reason seems to contain a price. Every participant and observer can read the reason, and "
-                        "it cannot be removed. Give the reason without the amount."});
+  if (signs && proposes_unopened_value(rules, sign.id(), check.party))
+    check.warn("value_unopened",
+               "The proposed value cannot be decrypted here, so you would sign dollars that you have not seen. Check "
+               "it at your own government's node. If it does not open there, refuse the correction.");
+  if (std::ranges::any_of(reasons,
+                          [&](const std::string& text) { return cause_states_price(check, *content->message, text); }))
+    check.warn(kPriceInText,
+               "The reason seems to contain a price. Every participant and observer can read the reason, and it cannot "
+               "be removed. Give the reason without the amount.");
 }
 
 }  // namespace kimberlite::prepare

@@ -5,13 +5,8 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
-#include <vector>
 
-#include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/prepare/warnings/warnings.h"
-#include "proto/base/types.h"
-#include "proto/state/state_reader.h"
 
 namespace kimberlite::prepare {
 
@@ -21,10 +16,5 @@ inline constexpr std::string_view kValueExceeds = "value_exceeds";
 /// Returns the declared value minus that of all deliveries so far, which can be negative. Returns nullopt if there is
 /// no receipt, or if a confidential value was not revealed.
 std::optional<std::int64_t> remaining_value_cents(const v1::CertificateRecord& certificate);
-
-/// Appends the warnings about a completed acknowledgement, confirmation, supplement or recorded receipt. The figures
-/// are not compared if `state` lacks the certificate.
-void add_receipt_warnings(const StateReader& state, TimeMs now, const v1::Event& event,
-                          std::vector<EventWarning>& warnings);
 
 }  // namespace kimberlite::prepare

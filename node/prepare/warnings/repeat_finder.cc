@@ -111,11 +111,6 @@ std::int32_t first_day_of(const SigningParty& signer, const v1::CertificateIssue
   return (issue.issue_day() > 0 ? std::min(issue.issue_day(), today) : today) - 1;
 }
 
-EventWarning repeat_warning(std::string_view name, const std::string& number, std::string_view before,
-                            std::string_view after) {
-  return {name, {{"number", number}}, absl::StrCat(std::string(before), number, std::string(after))};
-}
-
 }  // namespace
 
 UsualLookup usual_in_tables(TableLookup tables) {
@@ -241,9 +236,10 @@ std::optional<EventWarning> RepeatFinder::repeat_on_ledger(const StateReader& st
   };
   if (!issue.private_digest().empty())
     if (const auto number = find(candidates.by_digest.equal_range(to_hex(issue.private_digest())), false, same_digest))
-      return repeat_warning("repeat_digest", *number, "Certificate ",
-                            " has the same private digest, so it was issued for the same application or file. Do not "
-                            "sign a second certificate unless you void that one.");
+      return make_warning("repeat_digest",
+                          "Certificate {number} has the same private digest, so it was issued for the same application "
+                          "or file. Do not sign a second certificate unless you void that one.",
+                          {{"number", *number}});
   std::string similar;
   const auto same_goods = [&](const v1::CertificateRecord& record) {
     if (side == Side::kExporter && record.exporter() != signer.party) return false;
@@ -252,17 +248,21 @@ std::optional<EventWarning> RepeatFinder::repeat_on_ledger(const StateReader& st
   };
   const auto number = find(candidates.by_weight.equal_range(issue.weight_centicarats()), true, same_goods);
   if (number && side == Side::kImporter)
-    return repeat_warning("repeat_record", *number, "Your import ",
-                          " has the same goods and trader, and both will count. If they are one shipment, cancel the "
-                          "record with the wrong number.");
+    return make_warning("repeat_record",
+                        "Your import {number} has the same goods and trader, and both will count. If they are one "
+                        "shipment, cancel the record with the wrong number.",
+                        {{"number", *number}});
   if (number)
-    return repeat_warning("repeat", *number, "Certificate ",
-                          " has the same goods, traders and destination. Check that this is a different shipment.");
+    return make_warning(
+        "repeat",
+        "Certificate {number} has the same goods, traders and destination. Check that this is a different shipment.",
+        {{"number", *number}});
   if (!is_complete) return repeat_unchecked_warning();
   if (similar.empty()) return std::nullopt;
-  return repeat_warning("similar_certificate", similar, "Certificate ",
-                        " has the same weight, and the same value or issue date. Both will count, so check that this "
-                        "is a different shipment.");
+  return make_warning("similar_certificate",
+                      "Certificate {number} has the same weight, and the same value or issue date. Both will count, so "
+                      "check that this is a different shipment.",
+                      {{"number", similar}});
 }
 
 std::optional<std::string> RepeatFinder::earlier_event(std::string key, EarlierEvent event, std::int32_t days_max) {
@@ -299,7 +299,11 @@ std::optional<EventWarning> RepeatFinder::check(const StateReader& state, const 
     auto id = earlier_event(absl::StrCat(note.licence(), " mined ", note.weight_centicarats()),
                             {note.id(), note.mined_day(), {}}, 0);
     if (!id && !is_bulk_) id = find_repeated_note(tables_, note);
-    return id ? std::optional(repeated_note_warning(*id)) : std::nullopt;
+    if (!id) return std::nullopt;
+    return make_warning(
+        "repeat_note",
+        "The production note {record} has the same licence, weight and date. Check that these are different goods.",
+        {{"record", *id}});
   }
   const auto recorded = recorded_as_issue(event, signer.party);
   const v1::CertificateIssue& issue = recorded ? *recorded : event.certificate_issue();
@@ -312,8 +316,9 @@ std::optional<EventWarning> RepeatFinder::check(const StateReader& state, const 
                                     {issue.number(), issue.issue_day(), {}}, std::numeric_limits<std::int32_t>::max()))
       earlier = std::move(number);
   if (!earlier) return repeat_on_ledger(state, signer, recorded ? Side::kImporter : Side::kExporter, issue);
-  return repeat_warning("repeat_row", *earlier, "The earlier row for ",
-                        " describes the same shipment. Check that these are different goods.");
+  return make_warning("repeat_row",
+                      "The earlier row for {number} describes the same shipment. Check that these are different goods.",
+                      {{"number", *earlier}});
 }
 
 }  // namespace kimberlite::prepare

@@ -8,9 +8,9 @@
 #include "node/facts/rules_view.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/reports/period.h"
-#include "node/ledger/transaction.h"
 #include "node/prepare/encryption.h"
 #include "node/prepare/stock/declared_lots.h"
+#include "node/prepare/warnings/event_check.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
 #include "proto/text/message_json.h"
@@ -21,29 +21,27 @@ namespace {
 /// Production causes a warning if it grows or shrinks by more than this factor in half a year.
 constexpr std::int64_t kProductionFactor = 5;
 
-EventWarning replaced_report_warning(const std::string& period) {
-  return {"replaces_report",
-          {{"period", period}},
-          "This replaces the whole report for " + period +
-              ". Any value, document or infringement that you do not enter again is dropped."};
+void warn_of_replaced_report(const EventCheck& check, const std::string& period) {
+  check.warn("replaces_report",
+             "This replaces the whole report for {period}. Any value, document or infringement that you do not enter "
+             "again is dropped.",
+             {{"period", period}});
 }
 
-void warn_of_production_leap(const StateReader& state, const v1::StatsProduction& report, const std::string& party,
-                             std::vector<EventWarning>& warnings) {
+void warn_of_production_leap(const EventCheck& check, const v1::StatsProduction& report) {
   const std::string& period = report.period();
   if (ledger::kind_of_period(period) != ledger::PeriodKind::kHalfYear) return;
   const int year = std::stoi(period);
   const std::string previous = period.ends_with('1') ? std::to_string(year - 1) + "H2" : std::to_string(year) + "H1";
-  const auto filed = ledger::Transaction(state).find<v1::StatisticsRecord>(party + "-" + previous);
+  const auto filed = check.records.find<v1::StatisticsRecord>(check.party + "-" + previous);
   if (!filed) return;
   const auto [low, high] = std::minmax({report.weight_centicarats(), filed->produced_centicarats()});
   if (low <= 0 || high / kProductionFactor <= low) return;
-  const std::string carats = format_hundredths(report.weight_centicarats());
-  const std::string usual = format_hundredths(filed->produced_centicarats());
-  warnings.push_back({"weight",
-                      {{"carats", carats}, {"usual", usual}},
-                      ledger::concat({"The weight is ", carats, " ct, but ", usual, " ct were reported for ", previous,
-                                      ". Check the decimal point."})});
+  check.warn("weight",
+             ledger::concat({"The weight is {carats} ct, but {usual} ct were reported for ", previous,
+                             ". Check the decimal point."}),
+             {{"carats", format_hundredths(report.weight_centicarats())},
+              {"usual", format_hundredths(filed->produced_centicarats())}});
 }
 
 /// Returns the sum of a column in rows of the view `flows`, or nullopt if a value is unknown to the reader.
@@ -78,26 +76,24 @@ struct DifferingFigure {
 
 }  // namespace
 
-void add_report_warnings(const StateReader& state, const v1::Event& event, const std::string& party,
-                         std::vector<EventWarning>& warnings) {
-  if (v1::StatsProduction report; event.other().UnpackTo(&report)) {
-    warn_of_production_leap(state, report, party, warnings);
+void add_report_warnings(const EventCheck& check) {
+  if (v1::StatsProduction report; check.unpack(report)) {
+    warn_of_production_leap(check, report);
     if (report.weight_centicarats() != 0 && report.value_cents() != 0) return;
-    const auto filed = ledger::Transaction(state).find<v1::StatisticsRecord>(party + "-" + report.period());
+    const auto filed = check.records.find<v1::StatisticsRecord>(check.party + "-" + report.period());
     if (report.weight_centicarats() == 0)
-      warnings.push_back({"no_production",
-                          {{"period", report.period()}},
-                          "This reports that no carats were mined in " + report.period() +
-                              ". If that is wrong, enter the whole weight."});
+      check.warn("no_production",
+                 "This reports that no carats were mined in {period}. If that is wrong, enter the whole weight.",
+                 {{"period", report.period()}});
     if (report.value_cents() == 0 && filed && filed->produced_value_cents() != 0)
-      warnings.push_back(replaced_report_warning(report.period()));
-  } else if (v1::ReportAnnual annual; event.other().UnpackTo(&annual)) {
+      warn_of_replaced_report(check, report.period());
+  } else if (v1::ReportAnnual annual; check.unpack(annual)) {
     // The record does not list the sections and infringements, so the two versions cannot be compared.
     const std::string year = std::to_string(annual.year());
-    if (!annual.cause().empty() && ledger::Transaction(state).find<v1::AnnualReportRecord>(party + "-" + year))
-      warnings.push_back(replaced_report_warning(year));
+    if (!annual.cause().empty() && check.records.find<v1::AnnualReportRecord>(check.party + "-" + year))
+      warn_of_replaced_report(check, year);
     if (annual.digest().empty() && annual.sections().empty() && annual.infringements().empty())
-      warnings.push_back({"empty_report", {}, "This annual report is empty. Attach the report or its sections."});
+      check.warn("empty_report", "This annual report is empty. Attach the report or its sections.");
   }
 }
 
@@ -128,13 +124,11 @@ std::optional<EventWarning> differing_report_warning(const StateReader& state, c
   }
   if (differing.empty()) return std::nullopt;
   const DifferingFigure worst = std::ranges::max(differing, {}, &DifferingFigure::factor);
-  const std::string reported = worst.format(worst.reported);
-  const std::string recorded = worst.format(worst.recorded);
-  return EventWarning{
+  return make_warning(
       "report_differs",
-      {{"reported", reported}, {"recorded", recorded}},
-      ledger::concat({"The report states ", worst.flow, "s of ", reported, " ", worst.unit, ", but the ledger has ",
-                      recorded, ". Check all its figures (kimberlite trade ", signer.party, ")."})};
+      ledger::concat({"The report states ", worst.flow, "s of {reported} ", worst.unit,
+                      ", but the ledger has {recorded}. Check all its figures (kimberlite trade ", signer.party, ")."}),
+      {{"reported", worst.format(worst.reported)}, {"recorded", worst.format(worst.recorded)}});
 }
 
 }  // namespace kimberlite::prepare

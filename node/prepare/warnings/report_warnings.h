@@ -9,19 +9,13 @@
 
 #include <optional>
 #include <string>
-#include <vector>
 
-#include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/reports.pb.h"
 #include "node/prepare/warnings/repeat_finder.h"
 #include "node/prepare/warnings/warnings.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::prepare {
-
-/// Appends the warnings about an event that `party` signs.
-void add_report_warnings(const StateReader& state, const v1::Event& event, const std::string& party,
-                         std::vector<EventWarning>& warnings);
 
 /// Returns "report_differs" for the figure that differs by the largest factor, or nullopt if none differs or the tables
 /// are unavailable. REQUIRES: the genesis state is applied.

@@ -1,5 +1,10 @@
-#include "node/prepare/warnings/side_effect_warnings.h"
-
+// Warns about the effects of corrections that their reviews do not show.
+//
+// - "replaces_pending": the proposal ends the participant's pending correction of the same record.
+// - "drops_changes": it also lacks some changes of that correction.
+// - "licence_uncovers", "licence_shortened": all notes of the licence, or the later ones, can no longer be drawn from.
+// - "undated_receipt", "undated_shipment": a step that a correction removed is entered again with today's date.
+// - "undated_late_record": the goods of a certificate that was recorded as a correction are received today.
 #include <absl/strings/str_join.h>
 
 #include <algorithm>
@@ -18,8 +23,8 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/notes.h"
 #include "node/ledger/state_key.h"
-#include "node/ledger/transaction.h"
 #include "node/prepare/corrections/review.h"
+#include "node/prepare/warnings/event_check.h"
 #include "proto/base/civil_time.h"
 #include "proto/messages/event.h"
 #include "proto/text/event_json.h"
@@ -61,12 +66,11 @@ bool keeps_change(const json::object& event, const json::object& earlier, const 
   return agrees(event.contains(name) || earlier.contains(name) ? name : "revive");
 }
 
-void warn_of_dropped_changes(const v1::Event& event, const v1::CorrectionRecord& pending,
-                             std::vector<EventWarning>& warnings) {
+void warn_of_dropped_changes(const EventCheck& check, const v1::CorrectionRecord& pending) {
   v1::Event proposal;
   const bool is_readable = !pending.event().empty() && proposal.ParseFromString(pending.event());
   const json::object earlier = is_readable ? event_to_json(proposal) : json::object();
-  const json::object stated = event_to_json(event);
+  const json::object stated = event_to_json(check.event);
   std::vector<facts::FieldChange> dropped = facts::changes_between(pending.before(), pending.after());
   std::erase_if(dropped, [&](const facts::FieldChange& change) { return keeps_change(stated, earlier, change); });
   if (dropped.empty()) return;
@@ -76,43 +80,40 @@ void warn_of_dropped_changes(const v1::Event& event, const v1::CorrectionRecord&
   const std::string list = absl::StrJoin(dropped, "; ", [](std::string* text, const facts::FieldChange& change) {
     *text += concat({facts::change_label(change), " to ", change.after.empty() ? "none" : change.after});
   });
-  warnings.push_back({"drops_changes",
-                      {{"correction", pending.id()}, {"changes", codes}},
-                      concat({"These changes of ", pending.id(), " will be dropped: ", list,
-                              ". To keep them, include them in this correction, or have that one signed first."})});
+  check.warn("drops_changes",
+             concat({"These changes of {correction} will be dropped: ", list,
+                     ". To keep them, include them in this correction, or have that one signed first."}),
+             {{"correction", pending.id()}, {"changes", codes}});
 }
 
-void warn_of_replacement(const StateReader& state, const v1::Event& event, const SigningParty& signer,
-                         std::vector<EventWarning>& warnings) {
-  if (!involves_correction(event) || answers_correction(event_name(event))) return;
-  const CorrectionReader reader{state, state, signer.ledger_time};
-  const auto history = reader.history_of(event.other().Is<v1::CertificateRecordPrinted>()
-                                             ? ledger::key_of<v1::RecordingsRecord>(event_certificate_number(event))
-                                             : required_record_key(open_event(event).value()));
+void warn_of_replacement(const EventCheck& check) {
+  if (!involves_correction(check.event) || answers_correction(event_name(check.event))) return;
+  const CorrectionReader reader{check.state, check.state, check.now};
+  const auto history =
+      reader.history_of(check.event.other().Is<v1::CertificateRecordPrinted>()
+                            ? ledger::key_of<v1::RecordingsRecord>(event_certificate_number(check.event))
+                            : required_record_key(open_event(check.event).value()));
   if (!history) return;
-  const auto own = std::ranges::find(history->pending, signer.party, &v1::CorrectionRecord::participant);
+  const auto own = std::ranges::find(history->pending, check.party, &v1::CorrectionRecord::participant);
   v1::KeyRecord key;
-  key.set_party(signer.party);
-  if (own == history->pending.end() || reader.repeated_by(event, key, {})) return;
-  warnings.push_back(
-      {"replaces_pending",
-       {{"correction", own->id()}},
-       concat({"This replaces the pending correction ", own->id(), ", whose signatures will no longer count."})});
-  warn_of_dropped_changes(event, *own, warnings);
+  key.set_party(check.party);
+  if (own == history->pending.end() || reader.repeated_by(check.event, key, {})) return;
+  check.warn("replaces_pending",
+             "This replaces the pending correction {correction}, whose signatures will no longer count.",
+             {{"correction", own->id()}});
+  warn_of_dropped_changes(check, *own);
 }
 
-void warn_of_uncovered_notes(const StateReader& state, const v1::Event& event, const SigningParty& signer,
-                             std::vector<EventWarning>& warnings) {
-  const ledger::Transaction records(state);
+void warn_of_uncovered_notes(const EventCheck& check) {
   v1::LicenceRecord before;
   v1::LicenceRecord after;
-  if (v1::CorrectLicence proposal; event.other().UnpackTo(&proposal)) {
-    before = records.find<v1::LicenceRecord>(proposal.id()).value_or(before);
+  if (v1::CorrectLicence proposal; check.unpack(proposal)) {
+    before = check.records.find<v1::LicenceRecord>(proposal.id()).value_or(before);
     after.set_kind(proposal.kind());
     after.set_until_day(proposal.until_day());
     after.set_cancelled(proposal.cancel());
-  } else if (v1::CorrectSign signature; event.other().UnpackTo(&signature)) {
-    const auto correction = records.find<v1::CorrectionRecord>(signature.id()).value_or(v1::CorrectionRecord());
+  } else if (v1::CorrectSign signature; check.unpack(signature)) {
+    const auto correction = check.records.find<v1::CorrectionRecord>(signature.id()).value_or(v1::CorrectionRecord());
     before = correction.before().licence();
     after = correction.after().licence();
   }
@@ -121,16 +122,15 @@ void warn_of_uncovered_notes(const StateReader& state, const v1::Event& event, c
   v1::TradeNoteRecord note;
   if (!ledger::licence_covers(before, note)) note.set_kind(std::string(ledger::kPurchase));
   constexpr std::string_view kRemedy = " can no longer be drawn from, until each is corrected to its true licence.";
-  const std::string date = format_date(after.until_day());
   if (!ledger::licence_covers(after, note))
-    warnings.push_back({"licence_uncovers",
-                        {{"licence", before.id()}},
-                        concat({"After this correction, any notes under the licence ", before.id(), kRemedy})});
-  else if (after.until_day() < std::min(before.until_day(), day_of(signer.ledger_time)))
-    warnings.push_back({"licence_shortened",
-                        {{"licence", before.id()}, {"date", date}},
-                        concat({"After this correction, any notes under the licence ", before.id(),
-                                " for goods mined or bought after ", date, kRemedy})});
+    check.warn("licence_uncovers", concat({"After this correction, any notes under the licence {licence}", kRemedy}),
+               {{"licence", before.id()}});
+  else if (after.until_day() < std::min(before.until_day(), day_of(check.now)))
+    check.warn(
+        "licence_shortened",
+        concat({"After this correction, any notes under the licence {licence} for goods mined or bought after {date}",
+                kRemedy}),
+        {{"licence", before.id()}, {"date", format_date(after.until_day())}});
 }
 
 /// Returns the day of the certificate's shipment or receipt, or 0 if it has none.
@@ -138,25 +138,24 @@ std::int32_t day_of_movement(const v1::CertificateRecord& certificate, bool is_s
   return is_shipment ? ledger::day_of_shipment(certificate) : ledger::day_of_receipt(certificate);
 }
 
-void warn_of_omitted_date(const StateReader& state, const v1::Event& event, const SigningParty& signer,
-                          std::vector<EventWarning>& warnings) {
-  const bool ships = event.has_certificate_ship();
-  if ((!ships && !event.has_receipt_confirm()) || event.certificate_ship().ship_day() != 0 ||
-      event.receipt_confirm().receipt_day() != 0)
+void warn_of_omitted_date(const EventCheck& check) {
+  const bool ships = check.event.has_certificate_ship();
+  if ((!ships && !check.event.has_receipt_confirm()) || check.event.certificate_ship().ship_day() != 0 ||
+      check.event.receipt_confirm().receipt_day() != 0)
     return;
-  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(event_certificate_number(event));
+  const auto certificate = check.certificate();
   if (!certificate || day_of_movement(*certificate, ships) != 0) return;
   const auto warn = [&](std::string_view name, std::string_view fact, std::int32_t day) {
-    warnings.push_back(
-        {name,
-         {{"date", format_date(day)}},
-         concat({"No date was given, so the goods will count as ", ships ? "shipped" : "received", " today, but ", fact,
-                 format_date(day), ". If today is wrong, give the true date and the reason for the delay (",
-                 ships ? "ship_date" : "receipt_date", " and late_cause)."})});
+    check.warn(name,
+               concat({"No date was given, so the goods will count as ", ships ? "shipped" : "received", " today, but ",
+                       fact, "{date}. If today is wrong, give the true date and the reason for the delay (",
+                       ships ? "ship_date" : "receipt_date", " and late_cause)."}),
+               {{"date", format_date(day)}});
   };
-  for (const v1::CorrectionRecord& correction : facts::applied_corrections(state, certificate->last_correction())) {
+  for (const v1::CorrectionRecord& correction :
+       facts::applied_corrections(check.state, certificate->last_correction())) {
     const std::int32_t day = day_of_movement(correction.before().certificate(), ships);
-    if (day != 0 && day < day_of(signer.ledger_time))
+    if (day != 0 && day < day_of(check.now))
       return warn(ships ? "undated_shipment" : "undated_receipt", "the entry that was undone was dated ", day);
     if (!ships && correction.action() == "cert.record")
       return warn("undated_late_record", "the certificate was recorded late, and was issued on ",
@@ -166,11 +165,10 @@ void warn_of_omitted_date(const StateReader& state, const v1::Event& event, cons
 
 }  // namespace
 
-void add_side_effect_warnings(const StateReader& state, const v1::Event& event, const SigningParty& signer,
-                              std::vector<EventWarning>& warnings) {
-  warn_of_replacement(state, event, signer, warnings);
-  warn_of_uncovered_notes(state, event, signer, warnings);
-  warn_of_omitted_date(state, event, signer, warnings);
+void add_side_effect_warnings(const EventCheck& check) {
+  warn_of_replacement(check);
+  warn_of_uncovered_notes(check);
+  warn_of_omitted_date(check);
 }
 
 }  // namespace kimberlite::prepare

@@ -14,9 +14,9 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/facts/source_origins.h"
-#include "node/ledger/concat.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/prepare/warnings/amendment_draft.h"
+#include "node/prepare/warnings/event_check.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
@@ -26,7 +26,6 @@ namespace kimberlite::prepare {
 namespace {
 
 using google::protobuf::FieldDescriptor;
-using ledger::concat;
 
 /// The fields, apart from origins, that may name a territory which is not a participant.
 constexpr std::array<std::string_view, 6> kTerritoryFields{"territory", "territories",      "target",
@@ -75,28 +74,25 @@ void warn_of_territories(const Territories& found, const std::function<bool(cons
     const bool is_country = is_known_country(code);
     if ((is_country && !found.mined.contains(code)) || is_listed(code)) continue;
     if (!is_country)
-      warnings.push_back({"unknown_country",
-                          {{"code", code}},
-                          concat({code,
-                                  " is not the code of any country. Check it, because bans, embargoes and statistics "
-                                  "depend on the exact code."})});
+      warnings.push_back(make_warning("unknown_country",
+                                      "{code} is not the code of any country. Check it, because bans, embargoes and "
+                                      "statistics depend on the exact code.",
+                                      {{"code", code}}));
     else if (!is_member_state(code) || !(is_listed("EC") || is_listed("EU")))
-      warnings.push_back(
-          {"origin_not_participant",
-           {{"code", code}, {"country", country_name(code)}},
-           concat({"The origin ", code, " is ", country_name(code),
-                   ", which the ledger does not list as a participant. Check that the diamonds were mined there."})});
+      warnings.push_back(make_warning("origin_not_participant",
+                                      "The origin {code} is {country}, which the ledger does not list as a "
+                                      "participant. Check that the diamonds were mined there.",
+                                      {{"code", code}, {"country", country_name(code)}}));
   }
 }
 
 }  // namespace
 
-void add_territory_warnings(const StateReader& state, const v1::Event& event, const std::string& party,
-                            std::vector<EventWarning>& warnings) {
+void add_territory_warnings(const EventCheck& check) {
   v1::MotionOpen motion;
   v1::Event proposed;
-  const bool is_motion = event.other().UnpackTo(&motion) && proposed.ParseFromString(motion.event());
-  const v1::Event& stated = is_motion ? proposed : event;
+  const bool is_motion = check.unpack(motion) && proposed.ParseFromString(motion.event());
+  const v1::Event& stated = is_motion ? proposed : check.event;
   const auto content = open_event(stated);
   if (!content) return;
   Territories found;
@@ -105,21 +101,21 @@ void add_territory_warnings(const StateReader& state, const v1::Event& event, co
   // These origins need no second look: the exporter's own, a new participant's, those that the sources impose, and
   // those that an amendment keeps.
   const v1::ParticipantAdmit& admission = stated.participant_admit();
-  std::set<std::string> expected{party, admission.code()};
+  std::set<std::string> expected{check.party, admission.code()};
   expected.insert(admission.territories().begin(), admission.territories().end());
   if (v1::CertificateRecordPrinted record; stated.other().UnpackTo(&record)) expected.insert(record.exporter());
-  if (auto inherited = facts::origins_of_sources(state, stated.certificate_issue())) expected.merge(inherited->known);
-  if (const auto draft = amendment_draft(state, stated)) expected.merge(ledger::origins_of(draft->before).known);
+  if (auto inherited = facts::origins_of_sources(check.state, stated.certificate_issue()))
+    expected.merge(inherited->known);
+  if (const auto draft = amendment_draft(check.state, stated)) expected.merge(ledger::origins_of(draft->before).known);
   for (const std::string& code : expected) found.mined.erase(code);
   if (found.origins.contains("EC") && !expected.contains("EC")) {
     found.mined.erase("EC");
-    warnings.push_back(
-        {"origin_community", {}, "On this ledger, the origin EC is the European Community, not Ecuador."});
+    check.warn("origin_community", "On this ledger, the origin EC is the European Community, not Ecuador.");
   }
   const auto is_listed = [&](const std::string& code) {
-    return state.get("participant/" + code) || state.get("territory/" + code);
+    return check.state.get("participant/" + code) || check.state.get("territory/" + code);
   };
-  warn_of_territories(found, is_listed, warnings);
+  warn_of_territories(found, is_listed, check.warnings);
 }
 
 std::vector<EventWarning> territory_warnings(const GenesisDocument& document) {

@@ -9,16 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "kimberlite/v1/event.pb.h"
 #include "node/prepare/warnings/warnings.h"
 #include "proto/genesis/genesis.h"
-#include "proto/state/state_reader.h"
 
 namespace kimberlite::prepare {
-
-/// Appends one warning for each such code in a completed event that `party` signs, or in the event of its motion.
-void add_territory_warnings(const StateReader& state, const v1::Event& event, const std::string& party,
-                            std::vector<EventWarning>& warnings);
 
 /// Returns the warnings about the opening stock, territories and measures of a valid genesis document.
 std::vector<EventWarning> territory_warnings(const GenesisDocument& document);

@@ -9,8 +9,7 @@
 #include "kimberlite/v1/stock.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/traders.h"
-#include "node/ledger/transaction.h"
-#include "node/prepare/warnings/amendment_draft.h"
+#include "node/prepare/warnings/event_check.h"
 #include "proto/base/formats.h"
 #include "proto/text/nearest.h"
 #include "proto/text/pseudonym.h"
@@ -22,14 +21,13 @@ using ledger::concat;
 
 class TraderCheck {
  public:
-  TraderCheck(const StateReader& state, TraderDirectory& traders, std::vector<EventWarning>& warnings)
-      : records_(state), traders_(traders), warnings_(warnings) {}
+  TraderCheck(const EventCheck& check, TraderDirectory& traders) : check_(check), traders_(traders) {}
 
   /// Checks a trader that the event names in `field`.
   void named(std::string_view field, const std::string& participant, const std::string& trader,
              bool is_foreign = false) {
     if (!is_holder_code(trader) || !is_participant_code(participant)) return;
-    const auto country = is_foreign ? records_.find<v1::ParticipantRecord>(participant) : std::nullopt;
+    const auto country = is_foreign ? check_.records.find<v1::ParticipantRecord>(participant) : std::nullopt;
     const bool is_unconnected = country && country->unconnected();
     const bool rules_accept_any = is_unconnected || !lists_traders();
     const bool may_be_name = !has_pseudonym_form(trader);
@@ -45,42 +43,34 @@ class TraderCheck {
         may_be_name ? "It may be a company's name, which must never go on the ledger. Enter a registered pseudonym, "
                       "or omit the trader."
                     : "Correct it, or omit the trader.");
-    warnings_.push_back({may_be_name ? kPossibleName : "unregistered_trader",
-                         {{"field", field}, {"participant", participant}, {"trader", trader}},
-                         parts.text(),
-                         parts});
+    check_.warnings.push_back({may_be_name ? kPossibleName : "unregistered_trader",
+                               {{"field", field}, {"participant", participant}, {"trader", trader}},
+                               parts.text(),
+                               parts});
   }
 
   /// Checks a trader for which the event registers a key.
   void registered(const std::string& participant, const std::string& trader) {
     if (!is_holder_code(trader) || has_pseudonym_form(trader) || is_registered(participant, trader).value_or(false))
       return;
-    warnings_.push_back(
-        {"new_pseudonym",
-         {{"participant", participant}, {"trader", trader}},
-         concat({"The pseudonym ", trader,
-                 " stays on the ledger permanently. If it reveals the company's name, choose one such as ", participant,
-                 "-TRADER-01."})});
+    check_.warn("new_pseudonym",
+                "The pseudonym {trader} stays on the ledger permanently. If it reveals the company's name, choose one "
+                "such as {participant}-TRADER-01.",
+                {{"participant", participant}, {"trader", trader}});
   }
 
  private:
-  bool lists_traders() {
-    if (!lists_traders_)
-      lists_traders_ = records_.load<v1::NetworkRecord>("network").value_or(v1::NetworkRecord()).lists_traders();
-    return *lists_traders_;
-  }
+  [[nodiscard]] bool lists_traders() const { return check_.rules().network.lists_traders(); }
 
   /// One record usually decides. But a missing one may only be hidden from the reader, which the directory can tell.
   std::optional<bool> is_registered(const std::string& participant, const std::string& trader) {
     const auto record =
-        lists_traders() ? records_.find<v1::TraderRecord>(ledger::trader_key(participant, trader)) : std::nullopt;
+        lists_traders() ? check_.records.find<v1::TraderRecord>(ledger::trader_key(participant, trader)) : std::nullopt;
     return record ? std::optional(true) : traders_.is_registered(participant, trader);
   }
 
-  const ledger::Transaction records_;
+  const EventCheck& check_;
   TraderDirectory& traders_;
-  std::vector<EventWarning>& warnings_;
-  std::optional<bool> lists_traders_;
 };
 
 }  // namespace
@@ -93,28 +83,29 @@ std::string describe_unregistered(const std::string& participant, const std::str
                  meant.empty() ? "" : " (the closest match is " + meant + ")"});
 }
 
-void add_trader_warnings(const StateReader& state, const v1::Event& event, const std::string& party,
-                         TraderDirectory& traders, std::vector<EventWarning>& warnings) {
-  TraderCheck check(state, traders, warnings);
+void add_trader_warnings(const EventCheck& check, TraderDirectory& traders) {
+  const v1::Event& event = check.event;
+  const std::string& party = check.party;
+  TraderCheck names(check, traders);
   const v1::CertificateIssue& issue = event.certificate_issue();
-  check.named("exporter_trader", party, issue.exporter_trader());
-  check.named("importer_trader", issue.importer(), issue.importer_trader(), true);
-  if (v1::CertificateRecordPrinted record; event.other().UnpackTo(&record))
-    check.named("importer_trader", party, record.importer_trader());
-  if (v1::CertificateAmendRecord amended; event.other().UnpackTo(&amended))
-    check.named("importer_trader", party, amended.importer_trader());
-  if (const auto draft = amendment_draft(state, event)) {
+  names.named("exporter_trader", party, issue.exporter_trader());
+  names.named("importer_trader", issue.importer(), issue.importer_trader(), true);
+  if (v1::CertificateRecordPrinted record; check.unpack(record))
+    names.named("importer_trader", party, record.importer_trader());
+  if (v1::CertificateAmendRecord amended; check.unpack(amended))
+    names.named("importer_trader", party, amended.importer_trader());
+  if (const auto& draft = check.draft) {
     const v1::CertificateRecord& after = draft->after;
     if (after.exporter_trader() != draft->before.exporter_trader())
-      check.named("exporter_trader", after.exporter(), after.exporter_trader());
+      names.named("exporter_trader", after.exporter(), after.exporter_trader());
     if (draft->changes_consignee())
-      check.named("importer_trader", after.importer(), after.importer_trader(), after.importer() != party);
+      names.named("importer_trader", after.importer(), after.importer_trader(), after.importer() != party);
   }
-  if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off)) check.named("trader", party, write_off.trader());
-  if (v1::ConvictionNotice notice; event.other().UnpackTo(&notice)) check.named("trader", party, notice.trader());
-  if (event.key_register().kind() == v1::KEY_KIND_TRADER) check.registered(party, event.key_register().holder());
+  if (v1::StockWriteOff write_off; check.unpack(write_off)) names.named("trader", party, write_off.trader());
+  if (v1::ConvictionNotice notice; check.unpack(notice)) names.named("trader", party, notice.trader());
+  if (event.key_register().kind() == v1::KEY_KIND_TRADER) names.registered(party, event.key_register().holder());
   for (const v1::NamedKey& key : event.participant_admit().traders())
-    check.registered(event.participant_admit().code(), key.holder());
+    names.registered(event.participant_admit().code(), key.holder());
   traders.remember(event, party);
 }
 

@@ -9,21 +9,12 @@
 
 #include <string>
 #include <string_view>
-#include <vector>
 
-#include "kimberlite/v1/event.pb.h"
 #include "node/prepare/warnings/trader_directory.h"
-#include "node/prepare/warnings/warnings.h"
-#include "proto/state/state_reader.h"
 
 namespace kimberlite::prepare {
 
 inline constexpr std::string_view kPossibleName = "possible_name";
-
-/// Appends the warnings about the traders of a completed event, and adds those that it registers to `traders`.
-/// REQUIRES: the genesis state is applied.
-void add_trader_warnings(const StateReader& state, const v1::Event& event, const std::string& party,
-                         TraderDirectory& traders, std::vector<EventWarning>& warnings);
 
 /// Returns a sentence, without a full stop, that the trader is not registered. It names the closest pseudonym, if any.
 std::string describe_unregistered(const std::string& participant, const std::string& trader,

@@ -1,32 +1,24 @@
 #include "node/prepare/warnings/warnings.h"
 
+#include <absl/strings/str_replace.h>
+
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/transaction.h"
 #include "node/prepare/corrections/defaults.h"
 #include "node/prepare/encryption.h"
 #include "node/prepare/warnings/amendment_draft.h"
-#include "node/prepare/warnings/ban_warnings.h"
 #include "node/prepare/warnings/document_warnings.h"
-#include "node/prepare/warnings/finality_warnings.h"
-#include "node/prepare/warnings/membership_warnings.h"
-#include "node/prepare/warnings/note_warnings.h"
-#include "node/prepare/warnings/party_warnings.h"
-#include "node/prepare/warnings/price_warnings.h"
-#include "node/prepare/warnings/receipt_warnings.h"
-#include "node/prepare/warnings/report_warnings.h"
-#include "node/prepare/warnings/side_effect_warnings.h"
-#include "node/prepare/warnings/stock_warnings.h"
-#include "node/prepare/warnings/territory_warnings.h"
-#include "node/prepare/warnings/trade_warnings.h"
-#include "node/prepare/warnings/trader_warnings.h"
+#include "node/prepare/warnings/event_check.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
+#include "proto/base/formats.h"
 #include "proto/messages/event.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::prepare {
 namespace {
@@ -40,15 +32,13 @@ constexpr std::int64_t kPriceFactor = 5;
 constexpr std::int64_t kWeightFactor = 10;
 
 /// The ledger accepts an expired certificate with a reason for the late entry, but cannot know when its goods left.
-void add_expired_record_warning(const v1::Event& event, TimeMs now, std::vector<EventWarning>& warnings) {
+void add_expired_record_warning(const EventCheck& check) {
   v1::CertificateRecordPrinted record;
-  if (!event.other().UnpackTo(&record) || record.expiry_day() <= 0 || record.expiry_day() >= day_of(now)) return;
-  const std::string date = format_date(record.expiry_day());
-  warnings.push_back({"expired_record",
-                      {{"date", date}},
-                      "This certificate expired on " + date +
-                          ". Check that the goods left by that date. If they did not, do not release them, and contact "
-                          "the exporting authority."});
+  if (!check.unpack(record) || record.expiry_day() <= 0 || record.expiry_day() >= day_of(check.now)) return;
+  check.warn("expired_record",
+             "This certificate expired on {date}. Check that the goods left by that date. If they did not, do not "
+             "release them, and contact the exporting authority.",
+             {{"date", format_date(record.expiry_day())}});
 }
 
 struct Figures {
@@ -63,45 +53,27 @@ Figures figures_of(const Event& event, bool is_confidential) {
   return {event.weight_centicarats(), event.value_cents()};
 }
 
-/// Returns the figures of an event. It reads the state only for an event without a value.
-template <typename Event>
-Figures stated_figures(const StateReader& state, const Event& event) {
-  return figures_of(event, event.value_cents() == 0 && has_confidential_values(state));
-}
-
-EventWarning make_warning(std::string_view name,
-                          std::initializer_list<std::pair<std::string_view, std::int64_t>> hundredths,
-                          std::string_view begin, std::string_view middle = {}, std::string_view end = {}) {
-  EventWarning result{name, {}, std::string(begin)};
-  std::string_view next = middle;
-  for (const auto& [value, number] : hundredths) {
-    const std::string text = format_hundredths(number);
-    result.values[value] = text;
-    result.text.append(text).append(std::exchange(next, end));
-  }
-  return result;
-}
-
 bool is_far_from_price(std::int64_t price, std::int64_t reference) {
   return reference > 0 && (price > kPriceFactor * reference || price * kPriceFactor < reference);
 }
 
-void add_unusual(const Figures& figures, const std::optional<Usual>& usual, std::vector<EventWarning>& warnings) {
+void add_unusual(const EventCheck& check, const Figures& figures, const std::optional<Usual>& usual) {
   if (!usual || figures.weight_centicarats <= 0) return;
   const std::int64_t price = figures.value_cents.value_or(0) * 100 / figures.weight_centicarats;
   if (figures.value_cents && is_far_from_price(price, usual->carat_cents))
-    warnings.push_back(make_warning("price", {{"price", price}, {"usual", usual->carat_cents}},
-                                    "The price per carat is US$ ", ", but the usual price is US$ ",
-                                    ". Check the decimal points in the weight and the value."));
+    check.warn("price",
+               "The price per carat is US$ {price}, but the usual price is US$ {usual}. Check the decimal points in "
+               "the weight and the value.",
+               {{"price", format_hundredths(price)}, {"usual", format_hundredths(usual->carat_cents)}});
   if (usual->weight_centicarats > 0 && figures.weight_centicarats >= kWeightFactor * usual->weight_centicarats)
-    warnings.push_back(
-        make_warning("weight", {{"carats", figures.weight_centicarats}, {"usual", usual->weight_centicarats}},
-                     "The weight is ", " ct, but the usual weight is ", " ct. Check the decimal point."));
+    check.warn("weight", "The weight is {carats} ct, but the usual weight is {usual} ct. Check the decimal point.",
+               {{"carats", format_hundredths(figures.weight_centicarats)},
+                {"usual", format_hundredths(usual->weight_centicarats)}});
 }
 
 /// A median that equals the certificate's own figure may be the very mistake that is corrected, so it is not called
 /// usual. A leap from that figure is reported as a change instead.
-void add_unusual_change(const AmendmentDraft& draft, std::optional<Usual> usual, std::vector<EventWarning>& warnings) {
+void add_unusual_change(const EventCheck& check, const AmendmentDraft& draft, std::optional<Usual> usual) {
   const std::int64_t weight = draft.after.weight_centicarats();
   const std::int64_t value = draft.after.value_cents();
   const std::int64_t old_weight = draft.before.weight_centicarats();
@@ -109,26 +81,26 @@ void add_unusual_change(const AmendmentDraft& draft, std::optional<Usual> usual,
   if (old_weight > 0 && usual->carat_cents == draft.before.value_cents() * 100 / old_weight) {
     const std::int64_t old_price = std::exchange(usual->carat_cents, 0);
     if (const std::int64_t price = value * 100 / weight; value != 0 && is_far_from_price(price, old_price))
-      warnings.push_back(make_warning("price_changed", {{"before", old_price}, {"price", price}},
-                                      "The price per carat changes from US$ ", " to US$ ",
-                                      ". Check the new figures against the invoice."));
+      check.warn(
+          "price_changed",
+          "The price per carat changes from US$ {before} to US$ {price}. Check the new figures against the invoice.",
+          {{"before", format_hundredths(old_price)}, {"price", format_hundredths(price)}});
   }
   if (old_weight > 0 && usual->weight_centicarats == old_weight) {
     usual->weight_centicarats = 0;
     if (weight >= kWeightFactor * old_weight)
-      warnings.push_back(make_warning("weight_changed", {{"before", old_weight}, {"carats", weight}},
-                                      "The weight changes from ", " ct to ", " ct. Check the decimal point."));
+      check.warn("weight_changed", "The weight changes from {before} ct to {carats} ct. Check the decimal point.",
+                 {{"before", format_hundredths(old_weight)}, {"carats", format_hundredths(weight)}});
   }
-  add_unusual({weight, value == 0 ? std::nullopt : std::optional(value)}, usual, warnings);
+  add_unusual(check, {weight, value == 0 ? std::nullopt : std::optional(value)}, usual);
 }
 
 /// Repeats the warnings about the goods of a pending correction for those who must also sign it.
-void add_proposal_warnings(const StateReader& state, const std::string& id, const UsualLookup& lookup_usual, TimeMs now,
-                           std::vector<EventWarning>& warnings) {
-  const auto correction = ledger::Transaction(state).find<v1::CorrectionRecord>(id);
+void add_proposal_warnings(const EventCheck& check, const std::string& id, const UsualLookup& lookup_usual) {
+  const auto correction = check.records.find<v1::CorrectionRecord>(id);
   if (!correction || correction->state() != v1::CORRECTION_STATE_PENDING) return;
   const AmendmentDraft draft{correction->before().certificate(), correction->after().certificate()};
-  if (draft.changes_amounts()) add_unusual_change(draft, lookup_usual(draft.after.exporter()), warnings);
+  if (draft.changes_amounts()) add_unusual_change(check, draft, lookup_usual(draft.after.exporter()));
   v1::Event proposal;
   if (!proposal.ParseFromString(correction->event())) return;
   // A confidential value is opened only in the copy of the certificate.
@@ -139,16 +111,38 @@ void add_proposal_warnings(const StateReader& state, const std::string& id, cons
     receipt.set_value_cents(restated_receipt(draft.after, receipt.supplement()).value_cents());
     proposal = make_event(receipt);
   }
-  add_receipt_warnings(state, now, proposal, warnings);
-  if (proposal.other().Is<v1::CorrectReceipt>())
-    add_stock_warnings(state, proposal, correction->participant(), warnings);
-  add_expired_record_warning(proposal, now, warnings);
-  add_note_warnings(state, proposal, now, warnings);
-  add_trade_warnings(state, proposal, {correction->participant(), now}, warnings);
-  add_territory_warnings(state, proposal, correction->participant(), warnings);
+  const EventCheck proposed{check.state, proposal, {correction->participant(), check.now}, check.warnings};
+  add_receipt_warnings(proposed);
+  if (proposal.other().Is<v1::CorrectReceipt>()) add_stock_warnings(proposed);
+  add_expired_record_warning(proposed);
+  add_note_warnings(proposed);
+  add_trade_warnings(proposed);
+  add_territory_warnings(proposed);
 }
 
 }  // namespace
+
+EventWarning make_warning(std::string_view name, std::string_view text, json::object values) {
+  std::map<std::string, std::string> replacements;
+  for (const auto& [key, value] : values) replacements["{" + std::string(key) + "}"] = json_text(value);
+  return {name, std::move(values), absl::StrReplaceAll(std::string(text), replacements)};
+}
+
+std::optional<v1::CertificateRecord> EventCheck::certificate() const {
+  const std::string number = event_certificate_number(event);
+  return is_certificate_id(number) ? records.find<v1::CertificateRecord>(number) : std::nullopt;
+}
+
+const ledger::Context& EventCheck::rules() const {
+  if (loaded_rules) return loaded_rules->context();
+  v1::KeyRecord key;
+  key.set_party(party);
+  return loaded_rules.emplace(state, now, key).context();
+}
+
+void EventCheck::warn(std::string_view name, std::string_view text, json::object values) const {
+  warnings.push_back(make_warning(name, text, std::move(values)));
+}
 
 Usual usual_among(const std::vector<const v1::Event*>& events) {
   constexpr std::size_t kFewest = 5;
@@ -175,36 +169,37 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
                                          const UsualLookup& lookup_usual, const std::optional<SigningParty>& signer,
                                          TraderDirectory* traders) {
   std::vector<EventWarning> warnings;
-  if (event.has_certificate_issue())
-    add_unusual(stated_figures(state, event.certificate_issue()), lookup_usual(""), warnings);
-  if (event.has_certificate_correct())
-    add_unusual(stated_figures(state, event.certificate_correct()), lookup_usual(""), warnings);
-  if (v1::CertificateRecordPrinted record; event.other().UnpackTo(&record))
-    add_unusual(stated_figures(state, record), lookup_usual(record.exporter()), warnings);
-  if (v1::CertificateAmendRecord amendment; event.other().UnpackTo(&amendment))
-    if (const auto record = ledger::Transaction(state).find<v1::CertificateRecord>(amendment.number()))
-      add_unusual(stated_figures(state, amendment), lookup_usual(record->exporter()), warnings);
-  if (const auto draft = amendment_draft(state, event); draft && draft->changes_amounts())
-    add_unusual_change(*draft, lookup_usual(draft->after.printed_number().empty() ? "" : draft->after.exporter()),
-                       warnings);
-  add_receipt_warnings(state, signer ? signer->ledger_time : TimeMs{}, event, warnings);
+  const EventCheck check{state, event, signer.value_or(SigningParty()), warnings};
+  const auto compare = [&](const auto& goods, const std::string& exporter) {
+    // Only an event without a value needs the state.
+    add_unusual(check, figures_of(goods, goods.value_cents() == 0 && has_confidential_values(state)),
+                lookup_usual(exporter));
+  };
+  if (event.has_certificate_issue()) compare(event.certificate_issue(), "");
+  if (event.has_certificate_correct()) compare(event.certificate_correct(), "");
+  if (v1::CertificateRecordPrinted record; check.unpack(record)) compare(record, record.exporter());
+  if (v1::CertificateAmendRecord amendment; check.unpack(amendment))
+    if (const auto record = check.certificate()) compare(amendment, record->exporter());
+  if (const auto& draft = check.draft; draft && draft->changes_amounts())
+    add_unusual_change(check, *draft,
+                       lookup_usual(draft->after.printed_number().empty() ? "" : draft->after.exporter()));
+  add_receipt_warnings(check);
   if (!signer) return warnings;
-  if (v1::CorrectSign signature; event.other().UnpackTo(&signature))
-    add_proposal_warnings(state, signature.id(), lookup_usual, signer->ledger_time, warnings);
-  add_side_effect_warnings(state, event, *signer, warnings);
-  add_expired_record_warning(event, signer->ledger_time, warnings);
-  add_trade_warnings(state, event, *signer, warnings);
-  add_note_warnings(state, event, signer->ledger_time, warnings);
-  add_stock_warnings(state, event, signer->party, warnings);
-  add_territory_warnings(state, event, signer->party, warnings);
+  if (v1::CorrectSign signature; check.unpack(signature)) add_proposal_warnings(check, signature.id(), lookup_usual);
+  add_side_effect_warnings(check);
+  add_expired_record_warning(check);
+  add_trade_warnings(check);
+  add_note_warnings(check);
+  add_stock_warnings(check);
+  add_territory_warnings(check);
   TraderDirectory unknown;
-  add_trader_warnings(state, event, signer->party, traders != nullptr ? *traders : unknown, warnings);
-  add_price_warnings(state, event, *signer, warnings);
-  add_party_warnings(state, event, *signer, warnings);
-  add_finality_warnings(state, event, *signer, warnings);
-  add_report_warnings(state, event, signer->party, warnings);
-  add_ban_warnings(state, event, *signer, warnings);
-  add_membership_warnings(state, event, *signer, warnings);
+  add_trader_warnings(check, traders != nullptr ? *traders : unknown);
+  add_price_warnings(check);
+  add_party_warnings(check);
+  add_finality_warnings(check);
+  add_report_warnings(check);
+  add_ban_warnings(check);
+  add_membership_warnings(check);
   if (auto warning = document_quota_warning(state, {&event, 1}, *signer)) warnings.push_back(*std::move(warning));
   return warnings;
 }

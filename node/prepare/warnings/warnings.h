@@ -34,6 +34,19 @@ struct EventWarning {
   Explanation parts = {};      ///< The parts of `text`. Set only for the kinds that a check can turn into an error.
 };
 
+/// Returns a warning whose text has each of the `values` in place of its {name}.
+EventWarning make_warning(std::string_view name, std::string_view text, boost::json::object values = {});
+
+/// The warning that received goods may already be in stock. Its value "remedy" names the advice that ends its text.
+inline constexpr std::string_view kOpeningStock = "opening_stock";
+/// The warning that a re-export takes goods from an opening stock that may have been counted after they left. Its
+/// "remedy" is "name_lot" if the sources are allocated.
+inline constexpr std::string_view kOpeningLot = "opening_lot";
+/// The warning that the event issues a shipment which its importer has recorded from paper.
+inline constexpr std::string_view kRecordedExport = "recorded_export";
+/// The warning that a reason seems to contain a price that some of its readers may not see.
+inline constexpr std::string_view kPriceInText = "price_in_text";
+
 /// A callback that returns the median price and weight of an exporter, or nullopt if they are unknown or the client may
 /// not read them. `exporter` is empty for the signer's own exports. It is called at most once, and only for an event
 /// that states a price.

@@ -10,7 +10,7 @@
 #include "node/facts/state_view.h"
 #include "node/prepare/corrections/filled_price.h"
 #include "node/prepare/encryption.h"
-#include "node/prepare/warnings/price_warnings.h"
+#include "node/prepare/warnings/event_check.h"
 #include "proto/confidential/prices.h"
 #include "tests/unit/confidential/confidential_world.h"
 #include "tests/unit/confidential/signed_corrections.h"
@@ -52,7 +52,7 @@ class CorrectedValues : public testing::Test {
   [[nodiscard]] std::string warnings(const std::string& party, const std::string& node, const v1::Event& event) const {
     const Keyring keyring = keyring_of({node}, world_chain_id());
     std::vector<prepare::EventWarning> found;
-    prepare::add_price_warnings(RevealedState(world_.state(), keyring.opener()), event, {party, world_.now()}, found);
+    prepare::add_price_warnings({RevealedState(world_.state(), keyring.opener()), event, {party, world_.now()}, found});
     std::string names;
     for (const prepare::EventWarning& warning : found) names += warning.name;
     return names;

@@ -1,5 +1,4 @@
 // Tests the warnings against counting goods twice when a participant joins, and follows their advice.
-#include "node/prepare/warnings/connection_warnings.h"
 
 #include <gtest/gtest.h>
 
@@ -8,6 +7,7 @@
 #include <vector>
 
 #include "node/prepare/consequences.h"
+#include "node/prepare/warnings/event_check.h"
 #include "proto/base/civil_time.h"
 #include "proto/text/message_json.h"
 #include "tests/unit/rules_4/partial_world.h"
@@ -46,7 +46,7 @@ class JoiningWithHistory : public testing::TestWithParam<std::uint32_t> {
       return {};
     });
     std::vector<EventWarning> warnings;
-    add_connection_warnings(world_.state(), input.event, {party, world_.now()}, lots, warnings);
+    add_connection_warnings({world_.state(), input.event, {party, world_.now()}, warnings}, lots);
     std::string text;
     for (const EventWarning& one : warnings) text.append(one.name).append(":").append(text_at(one.values, "remedy"));
     Advice advice{warnings, {}};

@@ -10,6 +10,7 @@
 #include "kimberlite/v1/roll.pb.h"
 #include "node/ledger/voting_set.h"
 #include "node/prepare/consequences.h"
+#include "node/prepare/warnings/event_check.h"
 #include "node/prepare/warnings/report_warnings.h"
 #include "node/prepare/warnings/territory_warnings.h"
 #include "node/prepare/warnings/trader_warnings.h"
@@ -170,8 +171,8 @@ TEST(Warnings, FlagMistypedTerritoriesInEveryKindOfEvent) {
   const test::World world = ledger::partial_world();
   const auto warned = [&](const std::string& json) {
     std::vector<EventWarning> warnings;
-    add_territory_warnings(world.state(), event_from_json(boost::json::parse(json).as_object()).value(), "BW",
-                           warnings);
+    add_territory_warnings(
+        {world.state(), event_from_json(boost::json::parse(json).as_object()).value(), {"BW", world.now()}, warnings});
     return warnings;
   };
   const std::pair<const char*, bool> events_and_whether_mined[] = {
@@ -287,7 +288,7 @@ TEST(Warnings, FlagWhatAReportLeavesOut) {
   const auto file = [&](const char* report, const boost::json::object& fields) {
     const v1::Event event = test::with(report, fields);
     std::vector<EventWarning> warnings;
-    add_report_warnings(world.state(), event, "BW", warnings);
+    add_report_warnings({world.state(), event, {"BW", world.now()}, warnings});
     test::accept(world, test::root("BW"), event);
     return names(warnings);
   };
