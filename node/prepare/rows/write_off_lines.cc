@@ -23,7 +23,6 @@
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
-#include "node/prepare/stock/candidates.h"
 #include "node/prepare/stock/write_offs.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
@@ -354,8 +353,7 @@ Result<WriteOffLines::MonthsByWeight> WriteOffLines::list_weights(const std::str
        read += kWriteOffPageRows) {
     const auto page = read_table_page(tables_, query, height_);
     if (!page) return write_offs_unreadable();
-    for (const boost::json::value& entry : page->at("rows").get_array()) {
-      const boost::json::object& row = entry.get_object();
+    for (const boost::json::object& row : page->rows) {
       const boost::json::value* weight = row.if_contains("weight_centicarats");
       const auto day = parse_date(text_at(row, "write_off_date"));
       if (weight == nullptr || !weight->is_int64() || !day) return write_offs_unreadable();
@@ -363,7 +361,7 @@ Result<WriteOffLines::MonthsByWeight> WriteOffLines::list_weights(const std::str
       std::set<std::int32_t>& months = weights[{text_at(row, "trader"), weight->get_int64()}];
       if (months.size() < kDistantMonthsMax) months.insert(month_start_of(*day));
     }
-    query = text_at(*page, "next");
+    query = page->next;
   }
   return weights;
 }
@@ -383,12 +381,12 @@ bool WriteOffLines::list_chosen_ids(const std::string& party, std::int32_t first
        read += kWriteOffPageRows) {
     const auto page = read_table_page(tables_, query, height_);
     if (!page) return false;
-    for (const boost::json::value& row : page->at("rows").get_array()) {
-      const std::string id = text_at(row.get_object(), "id");
+    for (const boost::json::object& row : page->rows) {
+      const std::string id = text_at(row, "id");
       if (id.starts_with(prefix) || in_file_.contains(id)) continue;
       if (!list_(ledger::key_of<v1::WriteOffRecord>(id), add_first)) return false;
     }
-    query = text_at(*page, "next");
+    query = page->next;
   }
   return query.empty();
 }

@@ -51,26 +51,6 @@ std::string stock_query(const LotSearch& search) {
 
 }  // namespace
 
-std::int64_t figure_in(const boost::json::object& row, const char* column) {
-  const boost::json::value* value = row.if_contains(column);
-  return value != nullptr && value->is_int64()
-             ? std::clamp<std::int64_t>(value->get_int64(), 0, ledger::kWeightMaxCenticarats)
-             : 0;
-}
-
-std::optional<boost::json::object> read_table_page(const TableLookup& tables, const std::string& query,
-                                                   std::uint64_t height) {
-  const auto response = tables ? tables(height == 0 ? query : absl::StrCat(query, "&wait_for=", height)) : std::nullopt;
-  if (!response) return std::nullopt;
-  boost::system::error_code error;
-  boost::json::value parsed = boost::json::parse(response->json, error);
-  boost::json::object* page = parsed.if_object();
-  if (page == nullptr || !(*page)["rows"].is_array() || std::cmp_less(figure_in(*page, "height"), height) ||
-      !std::ranges::all_of(page->at("rows").get_array(), &boost::json::value::is_object))
-    return std::nullopt;
-  return std::move(*page);
-}
-
 void StockCandidates::require_height(std::uint64_t height) {
   if (height <= height_) return;
   height_ = height;
@@ -104,24 +84,17 @@ void StockCandidates::note_lot(facts::StockLot lot) {
   if (lot.remaining > 0) changed_open_.emplace(std::move(position), std::move(lot));
 }
 
-Result<boost::json::object> StockCandidates::read(const std::string& query) const {
-  if (auto page = read_table_page(tables_, query, height_)) return *std::move(page);
-  return stock_unreadable();
-}
-
 Result<std::vector<boost::json::object>> StockCandidates::rows(const std::string& query) const {
-  TRY_ASSIGN(boost::json::object page, read(query));
-  std::vector<boost::json::object> all;
-  for (boost::json::value& row : page.at("rows").get_array()) all.push_back(std::move(row.get_object()));
-  return all;
+  if (auto page = read_table_page(tables_, query, height_)) return std::move(page->rows);
+  return stock_unreadable();
 }
 
 Result<std::list<facts::StockLot>> StockCandidates::next_page(const LotSearch& search, Listing& listing) {
   if (listing.pages == kStockPagesMax || !listing.next.starts_with("stock?")) return stock_unreadable();
-  TRY_ASSIGN(const boost::json::object page, read(listing.next));
+  const auto page = read_table_page(tables_, listing.next, height_);
+  if (!page) return stock_unreadable();
   std::list<facts::StockLot> lots;
-  for (const boost::json::value& entry : page.at("rows").get_array()) {
-    const boost::json::object& row = entry.get_object();
+  for (const boost::json::object& row : page->rows) {
     if ((text_at(row, "vouched_by") == "opening_stock") != search.is_declared) continue;
     facts::StockLot lot{
         .id = text_at(row, "source"), .holder = search.participant, .remaining = figure_in(row, "left_centicarats")};
@@ -130,7 +103,7 @@ Result<std::list<facts::StockLot>> StockCandidates::next_page(const LotSearch& s
     if (!search.is_declared) lot.day = *day;
     lots.push_back(std::move(lot));
   }
-  listing.next = text_at(page, "next");
+  listing.next = page->next;
   ++listing.pages;
   ++cached_pages_;
   return lots;

@@ -22,14 +22,6 @@
 
 namespace kimberlite::prepare {
 
-/// Returns the response to `query`, in which "rows" is a list of objects. Returns nullopt if the tables are unreadable,
-/// or lack the block at `height`.
-std::optional<boost::json::object> read_table_page(const TableLookup& tables, const std::string& query,
-                                                   std::uint64_t height);
-
-/// Returns a weight or a count from a row, or 0 if it is missing.
-std::int64_t figure_in(const boost::json::object& row, const char* column);
-
 struct LotSearch {
   std::string participant = {};
   bool is_declared = false;                    ///< True for declared stock, and false for imports.
@@ -80,7 +72,6 @@ class StockCandidates {
     std::optional<std::int32_t> listed_from;
   };
 
-  [[nodiscard]] Result<boost::json::object> read(const std::string& query) const;
   Result<std::list<facts::StockLot>> next_page(const LotSearch& search, Listing& listing);
   void note_lot(facts::StockLot lot);
 

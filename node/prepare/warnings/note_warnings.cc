@@ -158,13 +158,12 @@ void add_note_warnings(const EventCheck& check) {
 
 std::optional<std::string> find_repeated_note(const TableLookup& tables, const v1::ProductionNote& note) {
   if (!is_record_id(note.licence()) || note.weight_centicarats() <= 0) return std::nullopt;
-  const auto rows = look_up_rows(
+  const auto page = read_table_page(
       tables, concat({"trade_notes?limit=1&licence=", note.licence(), "&mined_date=", format_date(note.mined_day()),
                       "&weight_centicarats=", std::to_string(note.weight_centicarats())}));
-  if (!rows) return std::nullopt;
-  for (const boost::json::value& row : *rows)
-    if (std::string id = row.is_object() ? text_at(row.get_object(), "id") : ""; is_record_id(id) && id != note.id())
-      return id;
+  if (!page) return std::nullopt;
+  for (const boost::json::object& row : page->rows)
+    if (std::string id = text_at(row, "id"); is_record_id(id) && id != note.id()) return id;
   return std::nullopt;
 }
 
@@ -173,7 +172,7 @@ std::optional<EventWarning> unknown_area_warning(const TableLookup& tables, cons
   if (!is_participant_code(party) || !is_holder_code(zone)) return std::nullopt;
   for (const std::string& query : {concat({"licences?limit=1&participant=", party, "&area=", zone}),
                                    concat({"certificates?limit=1&exporter=", party, "&zone=", zone})})
-    if (const auto rows = look_up_rows(tables, query); !rows || !rows->empty()) return std::nullopt;
+    if (const auto page = read_table_page(tables, query); !page || !page->rows.empty()) return std::nullopt;
   return make_warning("unknown_area",
                       "None of your licences or certificates names exactly the area {zone}. Check the spelling, or the "
                       "intended area may stay open.",

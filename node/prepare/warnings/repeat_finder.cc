@@ -13,13 +13,13 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/facts/phase.h"
+#include "node/ledger/lookups/amounts.h"
 #include "node/ledger/transaction.h"
 #include "node/prepare/warnings/note_warnings.h"
 #include "node/prepare/warnings/report_warnings.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/base/formats.h"
-#include "proto/base/json_object.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
@@ -116,24 +116,34 @@ std::int32_t first_day_of(const SigningParty& signer, const v1::CertificateIssue
 UsualLookup usual_in_tables(TableLookup tables) {
   return [lookup = std::move(tables)](const std::string& exporter) -> std::optional<Usual> {
     if (!is_party_code(exporter)) return Usual();
-    const auto rows = look_up_rows(lookup, "usual?exporter=" + exporter + "&limit=1");
-    if (!rows) return std::nullopt;
-    const boost::json::object* row = rows->empty() ? nullptr : rows->front().if_object();
-    const auto figure = [&](std::string_view column) -> std::int64_t {
-      const boost::json::value* cell = row->if_contains(column);
-      return cell != nullptr && cell->is_int64() ? cell->get_int64() : 0;
-    };
-    return row == nullptr ? Usual() : Usual{figure("carat_cents"), figure("weight_centicarats")};
+    const auto page = read_table_page(lookup, "usual?exporter=" + exporter + "&limit=1");
+    if (!page) return std::nullopt;
+    if (page->rows.empty()) return Usual();
+    return Usual{figure_in(page->rows.front(), "carat_cents"), figure_in(page->rows.front(), "weight_centicarats")};
   };
 }
 
-std::optional<boost::json::array> look_up_rows(const TableLookup& tables, const std::string& query) {
-  const auto found = tables ? tables(query) : std::nullopt;
-  if (!found) return std::nullopt;
-  const auto response = parse_object(found->json, "response");
-  const boost::json::value* rows = response ? response->if_contains("rows") : nullptr;
-  if (rows == nullptr || !rows->is_array()) return std::nullopt;
-  return rows->get_array();
+std::int64_t figure_in(const boost::json::object& row, const char* column) {
+  const boost::json::value* value = row.if_contains(column);
+  return value != nullptr && value->is_int64()
+             ? std::clamp<std::int64_t>(value->get_int64(), 0, ledger::kWeightMaxCenticarats)
+             : 0;
+}
+
+std::optional<TablePage> read_table_page(const TableLookup& tables, const std::string& query, std::uint64_t height) {
+  const auto response = tables ? tables(height == 0 ? query : absl::StrCat(query, "&wait_for=", height)) : std::nullopt;
+  if (!response) return std::nullopt;
+  boost::system::error_code error;
+  boost::json::value parsed = boost::json::parse(response->json, error);
+  boost::json::object* body = parsed.if_object();
+  if (body == nullptr || !(*body)["rows"].is_array() || std::cmp_less(figure_in(*body, "height"), height))
+    return std::nullopt;
+  TablePage page{{}, text_at(*body, "next"), response->is_stale};
+  for (boost::json::value& row : body->at("rows").get_array()) {
+    if (!row.is_object()) return std::nullopt;
+    page.rows.push_back(std::move(row.get_object()));
+  }
+  return page;
 }
 
 EventWarning repeat_unchecked_warning() {
@@ -148,23 +158,18 @@ bool RepeatFinder::Candidates::reach(std::int32_t day) const {
 }
 
 bool RepeatFinder::add_rows(const std::string& query, Candidates& candidates) const {
-  const std::optional<TableResponse> found = tables_(query);
-  if (!found) return false;
-  const auto response = parse_object(found->json, "response");
-  const boost::json::value* rows = response ? response->if_contains("rows") : nullptr;
-  if (rows == nullptr || !rows->is_array()) return false;
-  for (const boost::json::value& entry : rows->get_array() | std::views::take(kListedCertificatesMax)) {
-    const boost::json::object* row = entry.if_object();
-    const boost::json::value* weight = row != nullptr ? row->if_contains("weight_centicarats") : nullptr;
-    if (weight == nullptr || !weight->is_int64() || !is_certificate_id(text_at(*row, "number"))) continue;
-    candidates.by_weight.emplace(weight->get_int64(), candidates.rows.size());
-    candidates.by_digest.emplace(text_at(*row, "private_digest"), candidates.rows.size());
-    candidates.rows.push_back({.number = text_at(*row, "number"), .importer = text_at(*row, "importer")});
-    candidates.oldest_entry = text_at(*row, "issued");
+  const auto page = read_table_page(tables_, query);
+  if (!page) return false;
+  for (const boost::json::object& row : page->rows | std::views::take(kListedCertificatesMax)) {
+    if (!is_certificate_id(text_at(row, "number"))) continue;
+    candidates.by_weight.emplace(figure_in(row, "weight_centicarats"), candidates.rows.size());
+    candidates.by_digest.emplace(text_at(row, "private_digest"), candidates.rows.size());
+    candidates.rows.push_back({.number = text_at(row, "number"), .importer = text_at(row, "importer")});
+    candidates.oldest_entry = text_at(row, "issued");
   }
-  candidates.next_page = text_at(*response, "next");
+  candidates.next_page = page->next;
   // A search that fills its page may have more rows.
-  return !found->is_stale && (is_bulk_ || rows->get_array().size() < kSearchedRowsMax);
+  return !page->is_stale && (is_bulk_ || page->rows.size() < kSearchedRowsMax);
 }
 
 RepeatFinder::Candidates& RepeatFinder::candidates_for(const SigningParty& signer, Side side,

@@ -45,8 +45,17 @@ struct TableResponse {
 /// A callback that returns the response to a query of the tables, such as "certificates?exporter=BW", or nullopt if the
 /// tables are unavailable to the reader.
 using TableLookup = std::function<std::optional<TableResponse>(const std::string& query)>;
-/// Returns the rows of the response, or nullopt if the tables are unavailable.
-std::optional<boost::json::array> look_up_rows(const TableLookup& tables, const std::string& query);
+
+struct TablePage {
+  std::vector<boost::json::object> rows;
+  std::string next;       ///< The query for the next page, or empty after the last one.
+  bool is_stale = false;  ///< As in TableResponse.
+};
+/// Returns nullopt if the tables are unavailable, if their response is malformed, or if they lack the block at
+/// `height`.
+std::optional<TablePage> read_table_page(const TableLookup& tables, const std::string& query, std::uint64_t height = 0);
+/// Returns a weight, a price or a count from a row, or 0 if it is missing.
+std::int64_t figure_in(const boost::json::object& row, const char* column);
 /// Returns a lookup of the medians in the view `usual`.
 UsualLookup usual_in_tables(TableLookup tables);
 

@@ -45,12 +45,11 @@ void warn_of_production_leap(const EventCheck& check, const v1::StatsProduction&
 }
 
 /// Returns the sum of a column in rows of the view `flows`, or nullopt if a value is unknown to the reader.
-std::optional<std::int64_t> sum_of_flow(const boost::json::array& rows, std::string_view flow,
-                                        std::string_view column) {
+std::optional<std::int64_t> sum_of_flow(const TablePage& page, std::string_view flow, std::string_view column) {
   std::int64_t sum = 0;
-  for (const boost::json::value& row : rows) {
-    if (!row.is_object() || text_at(row.get_object(), "flow") != flow) continue;
-    const boost::json::value* cell = row.get_object().if_contains(column);
+  for (const boost::json::object& row : page.rows) {
+    if (text_at(row, "flow") != flow) continue;
+    const boost::json::value* cell = row.if_contains(column);
     if (cell == nullptr || !cell->is_int64()) return std::nullopt;
     const auto added = checked_add(sum, cell->get_int64());
     if (!added) return std::nullopt;
@@ -102,16 +101,16 @@ std::optional<EventWarning> differing_report_warning(const StateReader& state, c
   const std::string& period = report.period();
   if (ledger::kind_of_period(period) != ledger::PeriodKind::kQuarter || !is_participant_code(signer.party))
     return std::nullopt;
-  const auto rows =
-      look_up_rows(tables, ledger::concat({"flows?limit=1000&participant=", signer.party, "&quarter=", period}));
-  if (!rows) return std::nullopt;
+  const auto page =
+      read_table_page(tables, ledger::concat({"flows?limit=1000&participant=", signer.party, "&quarter=", period}));
+  if (!page) return std::nullopt;
   // A report may include trade from before the participant joined, which the ledger lacks.
   const std::int32_t opened = opening_day(facts::RulesView(state, signer.ledger_time).context(), signer.party);
   const bool is_partial = opened > 0 && period <= ledger::quarter_of(opened - 1);
   std::vector<DifferingFigure> differing;
   for (const std::string_view flow : {"export", "import"}) {
     const auto compare = [&](std::string_view column, std::string_view unit, std::int64_t reported) {
-      const auto recorded = sum_of_flow(*rows, flow, column);
+      const auto recorded = sum_of_flow(*page, flow, column);
       if (recorded && (is_partial ? reported < *recorded : reported != *recorded))
         differing.push_back({flow, unit, reported, *recorded});
     };

@@ -192,9 +192,10 @@ TEST_F(RepeatedCertificates, AreReportedAsUncheckedIfTheTablesAreMalformedOrStal
     RepeatFinder repeats([&](const std::string&) { return TableResponse{body, is_stale}; });
     return check(repeats, issue(2));
   };
-  for (const char* body : {"<html>", "{}", R"({"rows":7})"}) EXPECT_EQ(check_with(body), "repeat_unchecked ") << body;
+  for (const char* body : {"<html>", "{}", R"({"rows":7})", R"({"rows":[7]})"})
+    EXPECT_EQ(check_with(body), "repeat_unchecked ") << body;
   EXPECT_EQ(check_with(R"({"rows":[]})", true), "repeat_unchecked ");
-  EXPECT_EQ(check_with(R"({"rows":[7,{},{"number":7,"weight_centicarats":1}]})"), "");
+  EXPECT_EQ(check_with(R"({"rows":[{},{"number":7,"weight_centicarats":1}]})"), "");
 }
 
 TEST_F(RepeatedCertificates, AreReportedAsUncheckedIfASearchFillsItsPage) {
