@@ -3,13 +3,13 @@
 
 #include <optional>
 
-#include "kimberlite/v1/event.pb.h"
+#include "node/ledger/certificate/sources.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::facts {
 
 /// Returns the union of the sources' origins, or nullopt if there is no source or if one is not on the ledger.
-std::optional<ledger::OriginSet> origins_of_sources(const StateReader& state, const v1::CertificateIssue& issue);
+std::optional<ledger::OriginSet> origins_of_sources(const StateReader& state, const ledger::Sources& sources);
 
 }  // namespace kimberlite::facts

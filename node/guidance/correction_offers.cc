@@ -213,9 +213,7 @@ class OfferFinder {
   /// Proposes the origins of corrected sources. A restriction can forbid dropping an origin that the sources have lost,
   /// but never adding the one that they gained.
   void propose_origins(const v1::CertificateRecord& certificate, json::object& values) const {
-    v1::CertificateIssue issue;
-    *issue.mutable_sources() = certificate.sources();
-    auto origins = facts::origins_of_sources(reader_.state, issue);
+    auto origins = facts::origins_of_sources(reader_.state, certificate.sources());
     if (!origins || origins->without(ledger::origins_of(certificate)).empty()) return;
     const auto followed = attempt(kDetailsEvent, values);
     origins->add(ledger::origins_of(followed ? followed->after().certificate() : certificate));

@@ -56,7 +56,7 @@ v1::CertificateRecord draft_of(const AdviceContext& context, const v1::Certifica
   if (issue.origin().empty() && facts::is_in_force(context.state, RulesFeature::kOriginSets)) {
     // A re-export can declare further origins.
     ledger::OriginSet origins = ledger::listed_origins(issue);
-    origins.add(facts::origins_of_sources(context.state, issue).value_or(ledger::OriginSet()));
+    origins.add(facts::origins_of_sources(context.state, issue.sources()).value_or(ledger::OriginSet()));
     ledger::set_origins(draft, origins);
   }
   return draft;

@@ -187,7 +187,7 @@ void fill_in_origins(const StateReader& state, v1::CertificateIssue& issue, json
   if (issue.basis() != v1::BASIS_REEXPORT || states_origin(issue) ||
       !facts::is_in_force(state, RulesFeature::kOriginSets))
     return;
-  auto origins = facts::origins_of_sources(state, issue);
+  auto origins = facts::origins_of_sources(state, issue.sources());
   if (!origins) return;
   // Allocated lots do not show that the stones have no other origin.
   if (issue.allocated()) origins->has_unknown = true;

@@ -1,6 +1,7 @@
 #include "node/prepare/on_ledger.h"
 
 #include <google/protobuf/message.h>
+#include <google/protobuf/util/message_differencer.h>
 
 #include <absl/strings/str_cat.h>
 #include <algorithm>
@@ -257,17 +258,14 @@ bool repeats_correction(const StateReader& state, const v1::Event& event) {
   if (!event.has_certificate_correct()) return false;
   const v1::CertificateCorrect& correction = event.certificate_correct();
   const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(correction.number());
-  const auto is_same_line = [](const v1::HsLine& a, const v1::HsLine& b) {
-    return a.code() == b.code() && a.weight_centicarats() == b.weight_centicarats() &&
-           a.value_cents() == b.value_cents();
-  };
   const auto is_this_correction = [&](const v1::HistoryLine& line) {
     return line.event() == event_name(event) && line.cause() == correction.cause();
   };
   return certificate && certificate->has_declared_value() && certificate->value_cents() != 0 &&
          certificate->value_cents() == correction.value_cents() &&
          certificate->weight_centicarats() == correction.weight_centicarats() &&
-         std::ranges::equal(certificate->hs_lines(), correction.hs_lines(), is_same_line) &&
+         std::ranges::equal(certificate->hs_lines(), correction.hs_lines(),
+                            google::protobuf::util::MessageDifferencer::Equals) &&
          std::ranges::any_of(certificate->history(), is_this_correction);
 }
 

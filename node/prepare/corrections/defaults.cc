@@ -1,6 +1,7 @@
 #include "node/prepare/corrections/defaults.h"
 
 #include <google/protobuf/message.h>
+#include <google/protobuf/util/message_differencer.h>
 
 #include <algorithm>
 #include <cstdint>
@@ -106,14 +107,13 @@ bool gives_no_detail(GivenFields given) {
 /// need further signatures.
 void follow_sources(const StateReader& state, std::string_view party, const v1::CertificateRecord& certificate,
                     const GivenFields& given, v1::CorrectCertificate& event) {
+  const auto earlier = facts::origins_of_sources(state, certificate.sources());
   v1::CertificateIssue issue;
-  *issue.mutable_sources() = certificate.sources();
-  const auto earlier = facts::origins_of_sources(state, issue);
   *issue.mutable_sources() = event.sources();
   if (given.contains("sources"))
     issue = facts::resolve_numbers_in(state, make_event(issue), party).event.certificate_issue();
   *event.mutable_sources() = issue.sources();
-  auto origins = facts::origins_of_sources(state, issue);
+  auto origins = facts::origins_of_sources(state, event.sources());
   if (given.contains("origins") || !earlier || !origins) return;
   // A mixed re-export of an early rules version could state no origins, so it has none to keep.
   const bool has_stated_origins = certificate.unknown_origin() || !ledger::origins_of(certificate).known.empty();
@@ -130,10 +130,9 @@ void follow_sources(const StateReader& state, std::string_view party, const v1::
 /// Returns true if the event changes what the allocation depended on, and does not bring other sources.
 bool outdates_allocation(const v1::CertificateRecord& certificate, const GivenFields& given,
                          const v1::CorrectCertificate& event) {
-  const auto is_same = [](const v1::Source& a, const v1::Source& b) {
-    return a.number() == b.number() && a.weight_centicarats() == b.weight_centicarats();
-  };
-  if (given.contains("sources") && !std::ranges::equal(event.sources(), certificate.sources(), is_same)) return false;
+  if (given.contains("sources") &&
+      !std::ranges::equal(event.sources(), certificate.sources(), google::protobuf::util::MessageDifferencer::Equals))
+    return false;
   return event.weight_centicarats() != certificate.weight_centicarats() ||
          event.issue_day() < certificate.issue_day() ||
          !ledger::origins_of(certificate).without(ledger::listed_origins(event)).empty() ||

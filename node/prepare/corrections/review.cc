@@ -55,14 +55,6 @@ std::optional<ProposalIndex> proposal_index(const StateReader& state, std::strin
   return proposal_index_in<v1::RecordingsRecord>(state, key, "-R");
 }
 
-/// REQUIRES: the event proposes a correction.
-ProposalIndex proposal_index_for(const StateReader& state, const v1::Event& event) {
-  const std::string key = event.other().Is<v1::CertificateRecordPrinted>()
-                              ? ledger::key_of<v1::RecordingsRecord>(event_certificate_number(event))
-                              : required_record_key(open_event(event).value());
-  return proposal_index(state, key).value_or(ProposalIndex());
-}
-
 /// Returns the details of the corrected record under the names that a proposing event has for them.
 json::object details_as_in_event(std::string_view event, const v1::CorrectionRecord& correction) {
   const v1::CorrectedRecord& record = correction.after();
@@ -156,6 +148,12 @@ bool involves_correction(const v1::Event& event) {
   return content && (is_correct_event(content->kind->name) || ledger::proposes_correction(*content->message));
 }
 
+std::string key_of_proposals(const v1::Event& event) {
+  if (event.other().Is<v1::CertificateRecordPrinted>())
+    return ledger::key_of<v1::RecordingsRecord>(event_certificate_number(event));
+  return required_record_key(open_event(event).value());
+}
+
 std::optional<v1::CorrectionRecord> CorrectionReader::find(const std::string& id) const {
   auto correction = ledger::Transaction(shown).find<v1::CorrectionRecord>(id);
   if (!correction || correction->state() != v1::CORRECTION_STATE_PENDING) return correction;
@@ -174,7 +172,7 @@ std::optional<v1::CorrectionRecord> CorrectionReader::result_of(const v1::Event&
                                                                 std::string_view envelope_id) const {
   if (!involves_correction(event)) return std::nullopt;
   if (answers_correction(event_name(event))) return find(text_at(event_to_json(event), "id"));
-  const ProposalIndex index = proposal_index_for(state, event);
+  const ProposalIndex index = proposal_index(state, key_of_proposals(event)).value_or(ProposalIndex());
   for (std::uint32_t age = 0; age < std::min(index.queue.count(), kSearchedProposalsMax); ++age) {
     auto correction = find(index.id_prefix + std::to_string(index.queue.count() - age));
     if (correction && correction->envelope_id() == envelope_id) return correction;
@@ -212,7 +210,7 @@ std::optional<v1::CorrectionRecord> CorrectionReader::repeated_by(const v1::Even
                           earlier->action() == content.kind->name && states_result_of(content, *earlier);
     return is_equal ? earlier : std::nullopt;
   };
-  const ProposalIndex index = proposal_index_for(state, event);
+  const ProposalIndex index = proposal_index(state, key_of_proposals(event)).value_or(ProposalIndex());
   for (const v1::PendingCorrection& entry : index.queue.pending())
     if (auto earlier = find_equal(entry.id());
         earlier && earlier->state() == v1::CORRECTION_STATE_PENDING && has_flags_of(fields, *earlier))

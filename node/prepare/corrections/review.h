@@ -24,6 +24,8 @@ bool is_correct_event(std::string_view event_name);
 bool answers_correction(std::string_view event_name);
 /// Returns true if the event proposes, signs or rejects a correction under a rules version that has corrections.
 bool involves_correction(const v1::Event& event);
+/// Returns the state key of the record that lists the event's correction. REQUIRES: the event proposes one.
+std::string key_of_proposals(const v1::Event& event);
 
 /// The corrections of a certificate, licence or note.
 struct CorrectionHistory {

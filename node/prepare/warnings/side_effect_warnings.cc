@@ -15,14 +15,12 @@
 
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/corrections.pb.h"
-#include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/corrected_fields.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/ship.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/notes.h"
-#include "node/ledger/state_key.h"
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/warnings/event_check.h"
 #include "proto/base/civil_time.h"
@@ -89,10 +87,7 @@ void warn_of_dropped_changes(const EventCheck& check, const v1::CorrectionRecord
 void warn_of_replacement(const EventCheck& check) {
   if (!involves_correction(check.event) || answers_correction(event_name(check.event))) return;
   const CorrectionReader reader{check.state, check.state, check.now};
-  const auto history =
-      reader.history_of(check.event.other().Is<v1::CertificateRecordPrinted>()
-                            ? ledger::key_of<v1::RecordingsRecord>(event_certificate_number(check.event))
-                            : required_record_key(open_event(check.event).value()));
+  const auto history = reader.history_of(key_of_proposals(check.event));
   if (!history) return;
   const auto own = std::ranges::find(history->pending, check.party, &v1::CorrectionRecord::participant);
   v1::KeyRecord key;

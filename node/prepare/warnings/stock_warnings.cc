@@ -1,6 +1,7 @@
 #include "node/prepare/warnings/stock_warnings.h"
 
 #include <absl/strings/str_join.h>
+#include <google/protobuf/util/message_differencer.h>
 
 #include <algorithm>
 #include <cstdint>
@@ -59,11 +60,9 @@ void warn_of_later_supplements(const EventCheck& check, const ledger::Sources& s
 }
 
 bool draws_earlier_or_differently(const AmendmentDraft& draft) {
-  const auto is_same = [](const v1::Source& a, const v1::Source& b) {
-    return a.number() == b.number() && a.weight_centicarats() == b.weight_centicarats();
-  };
   return draft.after.issue_day() < draft.before.issue_day() ||
-         !std::ranges::equal(draft.before.sources(), draft.after.sources(), is_same);
+         !std::ranges::equal(draft.before.sources(), draft.after.sources(),
+                             google::protobuf::util::MessageDifferencer::Equals);
 }
 
 void warn_before_write_off(const EventCheck& check, const v1::StockWriteOff& event) {

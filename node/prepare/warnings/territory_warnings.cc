@@ -104,7 +104,7 @@ void add_territory_warnings(const EventCheck& check) {
   std::set<std::string> expected{check.party, admission.code()};
   expected.insert(admission.territories().begin(), admission.territories().end());
   if (v1::CertificateRecordPrinted record; stated.other().UnpackTo(&record)) expected.insert(record.exporter());
-  if (auto inherited = facts::origins_of_sources(check.state, stated.certificate_issue()))
+  if (auto inherited = facts::origins_of_sources(check.state, stated.certificate_issue().sources()))
     expected.merge(inherited->known);
   if (const auto draft = amendment_draft(check.state, stated)) expected.merge(ledger::origins_of(draft->before).known);
   for (const std::string& code : expected) found.mined.erase(code);

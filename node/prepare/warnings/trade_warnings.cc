@@ -76,9 +76,7 @@ void warn_of_further_origins(const EventCheck& check, const v1::CertificateRecor
                              ledger::OriginSet accepted) {
   // The oldest lots seldom have all the origins that the trader declared.
   if (certificate.allocated()) return;
-  v1::CertificateIssue issue;
-  *issue.mutable_sources() = certificate.sources();
-  const auto inherited = facts::origins_of_sources(check.state, issue);
+  const auto inherited = facts::origins_of_sources(check.state, certificate.sources());
   if (!inherited) return;
   accepted.add(*inherited);
   const ledger::OriginSet further = ledger::listed_origins(certificate).without(accepted);
@@ -94,8 +92,8 @@ void warn_before_issue(const EventCheck& check, const v1::CertificateIssue& issu
   certificate.set_exporter(check.party);
   certificate.set_origin(issue.origin());
   if (check.rules().has(RulesFeature::kOriginSets) && issue.origin().empty())
-    ledger::set_origins(certificate,
-                        facts::origins_of_sources(check.state, issue).value_or(ledger::listed_origins(issue)));
+    ledger::set_origins(
+        certificate, facts::origins_of_sources(check.state, issue.sources()).value_or(ledger::listed_origins(issue)));
   if (check.rules().has(RulesFeature::kFurtherOrigins) && !ledger::listed_origins(issue).empty()) {
     ledger::set_origins(certificate, ledger::listed_origins(issue));
     *certificate.mutable_sources() = issue.sources();
