@@ -19,7 +19,6 @@
 #include "node/ledger/state_key.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "node/prepare/corrections/defaults.h"
-#include "node/prepare/corrections/filled_price.h"
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
 #include "proto/messages/strict.h"
@@ -246,10 +245,8 @@ Result<std::string> dropped_price(const EncryptionContext& context, const v1::Ev
                                   const EventContent& content) {
   std::string field = find_plaintext_price(*content.kind, *content.message);
   if (!event.has_certificate_replace() && !event.has_receipt_acknowledge()) return field;
-  v1::CertificateRecord certificate;
-  const std::optional<std::string> stored = context.state.get(required_record_key(content));
-  const std::optional<OpenedValue> declared =
-      stored && certificate.ParseFromString(*stored) ? context.open(certificate.declared_value()) : std::nullopt;
+  const auto certificate = ledger::Transaction(context.state).load<v1::CertificateRecord>(required_record_key(content));
+  const auto declared = certificate ? context.open(certificate->declared_value()) : std::nullopt;
   if (declared && declared->cents == stated_cents(*content.message)) return std::string();
   if (declared && event.has_certificate_replace())
     return fail(Reason::REPLACEMENT_DIFFERS, "value_cents", "the value differs from the lost certificate");

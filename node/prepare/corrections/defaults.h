@@ -10,6 +10,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/error.h"
+#include "proto/confidential/value.h"
 #include "proto/state/state_reader.h"
 
 namespace kimberlite::prepare {
@@ -35,5 +36,12 @@ v1::CorrectReceipt restated_receipt(const v1::CertificateRecord& certificate, co
 /// encrypting, because a node that named itself as the importer would receive the price.
 Result<void> check_filled_importer(const StateReader& proven, const v1::Event& completed,
                                    const boost::json::object& typed);
+
+/// Fails with UNAVAILABLE if the event would encrypt a price that is neither in `typed` nor that of its certificate.
+/// `stated` is the node's unverified state. An ordinary receipt reads nothing from `proven`. Call it before
+/// encrypting, because a false node could put the value of any other shipment into that record, and would then receive
+/// its price as a party.
+Result<void> check_filled_price(const StateReader& stated, const StateReader& proven, const v1::Event& completed,
+                                const boost::json::object& typed, const ValueOpener& open);
 
 }  // namespace kimberlite::prepare

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "node/facts/state_view.h"
-#include "node/prepare/corrections/filled_price.h"
+#include "node/prepare/corrections/defaults.h"
 #include "node/prepare/encryption.h"
 #include "node/prepare/warnings/event_check.h"
 #include "proto/confidential/prices.h"
