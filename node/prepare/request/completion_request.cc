@@ -124,9 +124,9 @@ class RequestCompleter {
 
   Result<json::object> entry_for(const TypedEvent& one) {
     if (!one.row) return entry_for_event(one);
-    if (one.event) return entry_for_row(one, *one.row);
-    TRY_ASSIGN(json::object entry, entry_for_event(one));
-    entry["plan"] = plan_to_json({});
+    RowPlan plan;
+    TRY_ASSIGN(json::object entry, one.event ? entry_for_row(one, *one.row, plan) : entry_for_event(one));
+    entry["plan"] = plan_to_json(plan);
     return entry;
   }
 
@@ -148,35 +148,30 @@ class RequestCompleter {
     return entry;
   }
 
-  /// Returns the entry for a row of a register. REQUIRES: its event is well-formed.
-  Result<json::object> entry_for_row(TypedEvent one, RowDetails row) {
+  /// Returns the entry for a row of a register, and sets its `plan`. REQUIRES: its event is well-formed.
+  Result<json::object> entry_for_row(TypedEvent one, RowDetails row, RowPlan& plan) {
     using Step = RowPlan::Step;
     const std::string number = event_certificate_number(*one.event);
     rows_.bind_number(party_, *one.event);
     const auto next_step = [&] { return rows_.plan(ledger_, {party_, *one.event, one.typed}, row.facts); };
-    RowPlan plan = next_step();
-    if (plan.step == Step::kAttest || plan.step == Step::kSkip) {
-      TRY_ASSIGN(json::object entry, plan.step == Step::kSkip ? unsent_entry(one, "on_ledger", true)
-                                                              : entry_for_event({event_to_json(plan.attestation),
-                                                                                 plan.attestation, RowDetails()}));
-      entry["plan"] = plan_to_json(plan);
-      return entry;
-    }
+    plan = next_step();
+    if (plan.step == Step::kSkip) return unsent_entry(one, "on_ledger", true);
+    if (plan.step == Step::kAttest)
+      return entry_for_event({event_to_json(plan.attestation), plan.attestation, RowDetails()});
     std::optional<json::object> record;
     if (plan.step == Step::kRecord && row.facts.printed) {
       TRY_ASSIGN(record, entry_for_event({row.typed_record, row.facts.printed->record, RowDetails()}));
       row.facts.has_made_record = true;
       if (const json::value* refusal = record->if_contains("refusal")) {
-        json::object entry = unsent_entry(one, "refusal", *refusal);
-        entry["plan"] = plan_to_json({Step::kReject});
-        return entry;
+        plan = {Step::kReject};
+        return unsent_entry(one, "refusal", *refusal);
       }
       // The receipt cannot be signed without its record, so it has the same stops.
       if (!record->at("stops").get_array().empty()) {
         const Error stopped{Reason::BAD_REQUEST, "", "a stop keeps the row's certificate from being recorded",
                             "Correct the row."};
         json::object entry = unsent_entry(one, "refusal", error_to_json(stopped));
-        entry["plan"] = plan_to_json({Step::kReject});
+        plan = {Step::kReject};
         for (const std::string_view key : {"stops", "doubts"}) entry[key] = record->at(key);
         return entry;
       }
@@ -189,7 +184,6 @@ class RequestCompleter {
         event_certificate_number(*one.event) != number)
       entry.at("filled").get_array().emplace_back("number");
     if (record) entry["record"] = *std::move(record);
-    entry["plan"] = plan_to_json(plan);
     return entry;
   }
 
