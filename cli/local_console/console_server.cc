@@ -15,6 +15,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -193,6 +194,7 @@ class ConsoleServer {
     error_code error;
     const ConsoleRequest& head = browser.read_head(error);
     if (error) return;
+    if (auto refused = check_host_header(head)) return reject_and_drain(browser, *std::move(refused));
     if (head.method() == http::verb::post && path_of(head) == "/v1/register")
       return handle_register_upload(browser, head);
     if (head.method() == http::verb::put && is_document_request(head)) return handle_document_upload(browser, head);
@@ -204,8 +206,10 @@ class ConsoleServer {
       browser.write(*std::move(own));
       return;
     }
-    if (is_for_own_node(std::string(request.target()))) return relay_to_own_node(browser, request);
-    if (values_ && handle_prices(browser, request)) return;
+    const std::string authorization(request[http::field::authorization]);
+    if (request.target().starts_with("/v1/office/"))
+      return relay_to_own_node(browser, request, keys_.parties_of_caller(authorization), "name companies");
+    if (values_ && handle_prices(browser, request, authorization)) return;
     const int socket = browser.socket().native_handle();
     const bool is_log_stream = path_of(request) == "/v1/log";
     if (is_log_stream && !streams_.try_acquire(socket)) {
@@ -219,12 +223,12 @@ class ConsoleServer {
     if (is_log_stream) streams_.release(socket);
   }
 
-  /// Relays a request that can name companies. Unlike other requests, it never fails over to another node.
-  void relay_to_own_node(BrowserConnection& browser, const ConsoleRequest& request) {
-    const auto parties = keys_.parties_of_caller(std::string(request[http::field::authorization]));
+  /// Relays a request that can do what `risk` says. Unlike other requests, it never fails over to another node.
+  void relay_to_own_node(BrowserConnection& browser, const ConsoleRequest& request,
+                         const std::set<std::string>& parties, const std::string& risk) {
     const auto own = find_own_node(options_.nodes, parties);
     if (own && relay_only_to(options_.nodes, *own, request, browser)) return;
-    const std::string rule = "this request can name companies, so only your government's node may receive it";
+    const std::string rule = "this request can " + risk + ", so only your government's node may receive it";
     const Error offline{Reason::UNAVAILABLE, "node", rule + ", and that node does not respond", "Try again later."};
     const Error unknown{Reason::NOT_A_PARTICIPANT, "node", rule,
                         "Sign in, and check that client.toml lists that node and that it is running."};
@@ -232,10 +236,10 @@ class ConsoleServer {
   }
 
   /// Handles a request that can contain a price or a seed. Returns false if any node may receive the request.
-  bool handle_prices(BrowserConnection& browser, const ConsoleRequest& request) {
+  bool handle_prices(BrowserConnection& browser, const ConsoleRequest& request, const std::string& authorization) {
     const auto route = route_of_request(std::string(request.target()), request.body());
     if (route == PriceRoute::kAnyNode) return false;
-    const auto user = keys_.caller(std::string(request[http::field::authorization]));
+    const auto user = keys_.caller(authorization);
     std::optional<Result<boost::json::object>> result;
     if (!route) {
       result = std::unexpected(route.error());
@@ -243,17 +247,9 @@ class ConsoleServer {
       if (has_session_secret(request)) result = values_->complete(request.body());
     } else if (*route == PriceRoute::kOpening && user && has_session_secret(request)) {
       result = values_->opening(*user, path_of(request).substr(kOpeningPathPrefix.size()));
-    } else if (const auto own = values_->own_node(user)) {
-      const auto relayed = relay_only_to(options_.nodes, *own, request, browser);
-      if (relayed) return true;
-      result = fail(Reason::UNAVAILABLE, "node",
-                    "this request can contain a price, so only your government's node may receive it, and that node "
-                    "does not respond",
-                    "Try again later.");
     } else {
-      result = fail(Reason::NOT_A_PARTICIPANT, "node",
-                    "this request can contain a price, so only your government's node may receive it",
-                    "Sign in, and check that client.toml lists that node.");
+      relay_to_own_node(browser, request, user ? std::set{user->party} : keys_.parties(), "contain a price");
+      return true;
     }
     browser.write(result ? values_response(request, *result) : unauthenticated_response(request));
     return true;
@@ -262,7 +258,6 @@ class ConsoleServer {
   /// Parses an uploaded register (a spreadsheet of certificates) locally. It is never relayed to a node, because it
   /// names the office's customers.
   void handle_register_upload(BrowserConnection& browser, const ConsoleRequest& head) {
-    if (auto refused = check_host_header(head)) return reject_and_drain(browser, *std::move(refused));
     if (!has_session_secret(head)) return reject_and_drain(browser, unauthenticated_response(head));
     const auto slot = registers::acquire_reader_slot();
     if (!slot) return reject_and_drain(browser, error_response(head, http::status::service_unavailable, slot.error()));
@@ -285,7 +280,6 @@ class ConsoleServer {
 
   /// Relays the file of a document. As with other relayed requests, the node checks the browser's access token.
   void handle_document_upload(BrowserConnection& browser, const ConsoleRequest& head) {
-    if (auto refused = check_host_header(head)) return reject_and_drain(browser, *std::move(refused));
     if (const auto relayed = relay_upload(selector_, head, browser); !relayed)
       browser.write(error_response(head, status_of_upload_error(relayed.error()), relayed.error()));
     browser.drain();
@@ -300,7 +294,6 @@ class ConsoleServer {
   /// Returns the response if the local console handles the request itself, or nullopt if it must be relayed to a node.
   std::optional<ConsoleResponse> local_response(const ConsoleRequest& request) {
     const std::string path = path_of(request);
-    if (auto refused = check_host_header(request)) return refused;
     if (path.starts_with(kLocalApiPath)) return handle_local_api(request, path.substr(kLocalApiPath.size()));
     if (!is_get_or_head(request)) return std::nullopt;
     // Serve the schema locally. The browser encodes events with it, so a malicious node's schema could mislabel what is

@@ -39,11 +39,6 @@ Result<LaunchPage> LaunchPage::write(const std::filesystem::path& home, const st
 
 LaunchPage::LaunchPage(LaunchPage&& other) noexcept : folder_(std::exchange(other.folder_, {})) {}
 
-LaunchPage& LaunchPage::operator=(LaunchPage&& other) noexcept {
-  std::swap(folder_, other.folder_);
-  return *this;
-}
-
 LaunchPage::~LaunchPage() {
   std::error_code ignored;
   if (!folder_.empty()) std::filesystem::remove_all(folder_, ignored);

@@ -17,7 +17,6 @@ class LaunchPage {
   static Result<LaunchPage> write(const std::filesystem::path& home, const std::string& address);
 
   LaunchPage(LaunchPage&& other) noexcept;
-  LaunchPage& operator=(LaunchPage&& other) noexcept;
   LaunchPage(const LaunchPage&) = delete;
   LaunchPage& operator=(const LaunchPage&) = delete;
   /// Removes the file and its folder.

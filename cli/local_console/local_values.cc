@@ -114,10 +114,6 @@ Result<void> add_verdicts(const NodeAddress& node, TimeMs ledger_time, std::int6
 
 }  // namespace
 
-std::optional<std::size_t> LocalValues::own_node(const std::optional<ConsoleUser>& user) const {
-  return find_own_node(selector_.nodes(), user ? std::set{user->party} : keys_.parties());
-}
-
 Result<LocalValues::Session> LocalValues::session_of(const ConsoleUser& user) {
   Session session{options_, {}};
   session.options.read_as = user.key_name();
@@ -141,7 +137,8 @@ Result<boost::json::object> LocalValues::complete(const std::string& body) {
   TRY_ASSIGN(const auto session, session_of(user));
   TRY_ASSIGN(auto values, ValueReader::create(session.options, session.config, &genesis_));
   const std::int64_t timeout_ms = selector_.nodes().timeout_ms;
-  const auto own = own_node(user).transform([&](std::size_t at) { return session.config.nodes[at]; });
+  const auto own_index = find_own_node(selector_.nodes(), {user.party});
+  const auto own = own_index.transform([&](std::size_t at) { return session.config.nodes[at]; });
   // A trader may not read all records that the rules read, so a node must assess and dry-run its events.
   prepare::CompletionRequest local = request;
   if (user.is_restricted() && request.dry_run_key) {

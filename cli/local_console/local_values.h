@@ -3,13 +3,10 @@
 #pragma once
 
 #include <boost/json.hpp>
-#include <cstddef>
 #include <map>
 #include <memory>
 #include <mutex>
-#include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 
 #include "cli/home/home.h"
@@ -26,10 +23,6 @@ class LocalValues {
   /// `options` select the home folder and the viewing keys. REQUIRES: `keys` and `selector` outlive this object.
   LocalValues(GlobalOptions options, GenesisDocument genesis, const ConsoleKeys& keys, NodeSelector& selector)
       : options_(std::move(options)), genesis_(std::move(genesis)), keys_(keys), selector_(selector) {}
-
-  /// Returns the index of the node that belongs to the government of the user, or else of the console's only party.
-  /// Returns nullopt if no such node is configured.
-  [[nodiscard]] std::optional<std::size_t> own_node(const std::optional<ConsoleUser>& user) const;
 
   /// Answers POST /v1/complete as a node does. Fails with BAD_REQUEST, with UNKNOWN_KEY if the console lacks the
   /// request's key, or with the errors of the nodes and their proofs.

@@ -5,10 +5,6 @@
 
 namespace kimberlite::cli {
 
-bool is_for_own_node(std::string_view target) {
-  return target.starts_with("/v1/office/");
-}
-
 std::optional<std::size_t> find_own_node(const ConsoleNodes& nodes, const std::set<std::string>& parties) {
   if (parties.size() != 1) return std::nullopt;
   const auto own = possible_own_node(nodes.addresses, *parties.begin());

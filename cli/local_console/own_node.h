@@ -6,7 +6,6 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 
 #include "cli/local_console/node_selector.h"
 
@@ -15,9 +14,6 @@ namespace kimberlite::cli {
 /// The timeout for a request that the local console makes by itself. It is short, because a browser waits while an
 /// offline node is tried.
 inline constexpr std::int64_t kOwnRequestTimeoutSeconds = 3;
-
-/// Returns true if the request's target is private to the user's government on every kind of network.
-bool is_for_own_node(std::string_view target);
 
 /// Returns the index of the node that belongs to the only party in `parties`. Returns nullopt if there are several
 /// parties, or if no such node is configured. It may request the default node's status, and block until the timeout.
