@@ -17,6 +17,7 @@
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/warnings/amendment_draft.h"
 #include "node/prepare/warnings/event_check.h"
+#include "node/prepare/warnings/stock_warnings.h"
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 
@@ -175,6 +176,8 @@ Advice advise(const AdviceContext& context, const v1::Event& event) {
   Advice advice{.warnings = warnings_about(context.state, event, context.usual, context.signer, context.traders),
                 .concerns = concerns_before(context, event),
                 .releases_goods = releases_goods(event)};
+  const v1::Event& named = context.unallocated != nullptr ? *context.unallocated : event;
+  add_named_source_warnings({context.state, named, context.signer, advice.warnings});
   DeclaredLots unlisted;
   const EventCheck check{context.state, event, context.signer, advice.warnings};
   add_connection_warnings(check, context.lots != nullptr ? *context.lots : unlisted);

@@ -31,6 +31,8 @@ struct AdviceContext {
   TraderDirectory* traders = nullptr;
   /// Knows the declared stock. Without it, every receipt of goods from before the importer joined causes a warning.
   DeclaredLots* lots = nullptr;
+  /// The event before its sources were allocated. If it is null, the user named them all.
+  const v1::Event* unallocated = nullptr;
 };
 
 struct Advice {

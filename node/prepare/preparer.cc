@@ -126,6 +126,7 @@ Review Preparer::review_after(const WriteOffMove& move, const LedgerView& ledger
 
 void Preparer::allocate(const LedgerView& ledger, const Intention& intention, Review& result) {
   if (!intention.may_allocate || !asks_for_allocation(result.event)) return;
+  result.unallocated = result.event;
   boost::json::object before = event_to_json(result.event);
   result.allocation = allocator_.allocate(ledger.visible, {intention.office.party, ledger.now}, result.event,
                                           intention.further_lots, intention.office.day);
@@ -172,7 +173,8 @@ Advice Preparer::advice_from_ledger(const LedgerView& ledger, const Intention& i
                           .is_weight_copied = result.filled.contains("carats"),
                           .repeats = &repeats_,
                           .traders = &traders_,
-                          .lots = &lots_},
+                          .lots = &lots_,
+                          .unallocated = result.unallocated ? &*result.unallocated : nullptr},
                          result.undated());
   // The plan of a row compares it with the other rows too.
   if (auto similar = is_single(intention.way) ? write_offs_.check_single(signer, result.event) : std::nullopt)

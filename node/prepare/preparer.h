@@ -51,6 +51,7 @@ struct Review : Completed {
   std::optional<Error> refusal = {};
   /// The correction that the event only repeats, so that it must not be sent.
   std::optional<v1::CorrectionRecord> repeated = {};
+  std::optional<v1::Event> unallocated = {};  ///< The event as it asked for sources.
 };
 
 /// Use one object for all events of a command, a request or a file, because it compares them with each other.

@@ -26,12 +26,22 @@
 namespace kimberlite::prepare {
 namespace {
 
-/// `entry` is the English name of what draws from the sources on `day`. An allocation takes later lots on purpose.
+/// Returns true if a correction only repeats a lot that an earlier allocation chose for the same or an earlier date.
+bool keeps_allocated_lot(const EventCheck& check, const std::string& lot) {
+  const auto& draft = check.draft;
+  return draft && draft->before.allocated() && draft->after.allocated() &&
+         draft->after.issue_day() >= draft->before.issue_day() &&
+         std::ranges::count(draft->before.sources(), lot, &v1::Source::number) > 0;
+}
+
+/// `entry` is the English name of what draws from the sources on `day`.
 void warn_of_later_sources(const EventCheck& check, const ledger::Sources& sources, std::int32_t day,
                            std::string_view name, std::string_view entry) {
   for (const v1::Source& source : sources) {
     const auto lot = facts::find_stock_lot(check.state, source.number());
-    if (day == 0 || !lot || !lot->day || *lot->day <= day) continue;
+    if (day == 0 || !lot || !lot->day || *lot->day <= day || source.weight_centicarats() == 0 ||
+        keeps_allocated_lot(check, lot->id))
+      continue;
     check.warn(name,
                ledger::concat({"The source {source} was received on {date}, after the date of this ", entry,
                                ". Check the date and the source."}),
@@ -73,8 +83,6 @@ void warn_before_write_off(const EventCheck& check, const v1::StockWriteOff& eve
                {{"id", first}});
   warn_of_other_owners(check.state, event.trader(), event.sources(), check.warnings);
   warn_of_later_supplements(check, event.sources(), event.write_off_day(), event.allocated());
-  if (!event.allocated())
-    warn_of_later_sources(check, event.sources(), event.write_off_day(), "written_off_before_receipt", "write-off");
 }
 
 /// The state does not list the entries that draw from an import, so their dates cannot be compared.
@@ -126,21 +134,25 @@ void warn_of_other_owners(const StateReader& state, const std::string& trader, c
       {{"trader", trader}, {"carats", format_hundredths(weight)}, {"owners", absl::StrJoin(others, ", ")}}));
 }
 
+void add_named_source_warnings(const EventCheck& check) {
+  const auto check_dates = [&](const auto& reexport) {
+    warn_of_later_sources(check, reexport.sources(), reexport.issue_day(), "reexported_before_receipt", "re-export");
+  };
+  check_dates(check.event.certificate_issue());
+  if (v1::CorrectCertificate details; check.unpack(details)) check_dates(details);
+  if (v1::StockWriteOff entry; check.unpack(entry))
+    warn_of_later_sources(check, entry.sources(), entry.write_off_day(), "written_off_before_receipt", "write-off");
+}
+
 void add_stock_warnings(const EventCheck& check) {
   const v1::CertificateIssue& issue = check.event.certificate_issue();
   const auto& draft = check.draft;
   if (issue.allocated()) warn_of_other_owners(check.state, issue.exporter_trader(), issue.sources(), check.warnings);
   if (draft && draft->after.allocated())
     warn_of_other_owners(check.state, draft->after.exporter_trader(), draft->after.sources(), check.warnings);
-  const auto check_dates = [&](const auto& reexport) {
-    if (!reexport.allocated())
-      warn_of_later_sources(check, reexport.sources(), reexport.issue_day(), "reexported_before_receipt", "re-export");
-  };
-  check_dates(issue);
   warn_of_later_supplements(check, issue.sources(), issue.issue_day(), issue.allocated());
   if (draft && draws_earlier_or_differently(*draft))
     warn_of_later_supplements(check, draft->after.sources(), draft->after.issue_day(), false);
-  if (v1::CorrectCertificate details; check.unpack(details)) check_dates(details);
   if (v1::CorrectReceipt receipt; check.unpack(receipt)) warn_of_later_receipt(check, receipt);
   if (check.event.has_receipt_supplement()) warn_of_earlier_supplement(check, check.event.receipt_supplement());
   if (v1::StockWriteOff write_off; check.unpack(write_off)) warn_before_write_off(check, write_off);

@@ -308,6 +308,29 @@ TEST_F(Allocating, WarnsOfGoodsThatLeaveBeforeTheyArrive) {
   EXPECT_NE(warning(entry(later), "used_receipt_redated"), "");
 }
 
+TEST_F(Allocating, WarnsOfALaterLotThatTheUserNamedInAnAllocatedEntry) {
+  receive("BW-0000001", 10);
+  const std::string then = format_date(world_.today());
+  receive("BW-0000002", 10);
+  const auto naming = [](json::object event, int carats) {
+    event["allocated"] = true;
+    event["sources"] = from("BW-0000002", carats).at("sources");
+    return event;
+  };
+  const auto is_warned = [&](const json::object& event) {
+    return json::serialize(entry(event).at("doubts")).contains("_before_receipt");
+  };
+  const json::object late = issue(5, {{"origin", "BW"}, {"issue_date", then}, {"expiry_date", nullptr}});
+  EXPECT_TRUE(is_warned(naming(write_off(5, {{"write_off_date", then}}), 5)));
+  EXPECT_TRUE(is_warned(naming(late, 5)));
+  enter(late);
+  EXPECT_FALSE(is_warned(naming(correction({}), 0)));
+  EXPECT_TRUE(is_warned(naming(correction({}), 2)));
+  enter(naming(correction({}), 2));
+  EXPECT_FALSE(is_warned(correction({{"parcels", 5}})));
+  EXPECT_FALSE(is_warned(late));
+}
+
 TEST_F(Allocating, ASupplementCountsFromItsOwnDay) {
   send("BW-0000001", 100);
   accept(world_, office_key(party_), receipt("BW-0000001", 50));
