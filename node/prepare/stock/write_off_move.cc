@@ -69,8 +69,8 @@ class MovePlanner {
     std::vector<std::string> names;
     for (const auto& [id, one] : blockers_)
       if (is_freed ? one.moved > 0 : one.is_named)
-        names.push_back(
-            absl::StrCat(id, " (", format_hundredths(one.record.weight_centicarats()), " ct", one.obstacle, ")"));
+        names.push_back(absl::StrCat(id, " (", format_date(one.record.write_off_day()), ", ",
+                                     format_hundredths(one.record.weight_centicarats()), " ct", one.obstacle, ")"));
     if (names.empty()) return std::nullopt;
     auto move = is_freed ? make_move() : std::nullopt;
     // The usual advice, to undo the write-offs or to look for missing imports, would mislead.
@@ -79,7 +79,8 @@ class MovePlanner {
     refusal_.message.add_remedy(
         move ? Remedy("They can be moved to other lots.", {"correct.write_off"}, "")
              : "If one took the wrong lot, undo it" + by_correction("correct.write_off") +
-                   ". Once that has taken effect, repeat this entry, and then enter the write-off again.");
+                   ". Once that has taken effect, repeat this entry, and get any further signatures that it needs. "
+                   "Only then enter the write-off again, with its original date and trader.");
     return move;
   }
 
@@ -186,7 +187,8 @@ class MovePlanner {
              .find<v1::WriteOffRecord>(one.record.id())
              .value()
              .cancelled()) {
-      one.obstacle = ", undoing it needs a second key";
+      // A user who undid it without enough other stock could not enter it again.
+      one.obstacle = others.shortfall > 0 ? ", too little other stock fits" : ", undoing it needs a second key";
       return 0;
     }
     one.moved += others.taken;

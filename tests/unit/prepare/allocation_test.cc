@@ -534,6 +534,28 @@ TEST_F(Allocating, ARefusalSaysWhyAWriteOffCannotBeMoved) {
   EXPECT_THAT(refusal_without_move(issue(30)), HasSubstr("30.00 ct, undoing it needs a second key"));
 }
 
+TEST_F(Allocating, TheAdviceForAnOldWriteOffLeadsToTheRightBalances) {
+  receive("BW-0000001", 100);
+  receive("BW-0000002", 30);
+  const std::string date = format_date(world_.today());
+  const std::string id = text_at(enter(write_off(90)), "id");
+  ledger_.advance_days(40);
+  const auto lowered = [](const char* carats) {
+    return correction({{"action", "correct.receipt"}, {"number", "BW-0000001"}, {"carats", carats}});
+  };
+  const auto enter_and_sign = [&](const json::object& event, const std::string& pending) {
+    enter(event);
+    const json::object signature{{"action", "correct.sign"}, {"id", pending}};
+    accept(world_, root("IN"), event_from_json(entries({signature}, root("IN")).at(0).at("event").as_object()).value());
+  };
+  EXPECT_THAT(refusal_without_move(lowered("50")), HasSubstr("too little other stock fits"));
+  EXPECT_THAT(refusal_without_move(lowered("70")),
+              testing::ContainsRegex(date + ".*second key.*further signatures.*original date"));
+  enter_and_sign({{"action", "correct.write_off"}, {"id", id}, {"cause", "wrong lot"}}, id + "-W1");
+  enter_and_sign(lowered("70"), "BW-0000001-C1");
+  EXPECT_EQ(outcome(entry(write_off(90, {{"write_off_date", date}}))), "BW-0000001:70.00 BW-0000002:20.00");
+}
+
 TEST_F(Allocating, AProducerIsToldThatItsOwnStonesAreNotInStock) {
   receive("BW-0000001", 10);
   const auto is_told = [&](const char* role, const json::object& event) {
