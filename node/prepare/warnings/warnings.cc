@@ -53,19 +53,24 @@ Figures figures_of(const Event& event, bool is_confidential) {
   return {event.weight_centicarats(), event.value_cents()};
 }
 
+/// Returns cents per carat. The rules have not checked the value yet, so it is limited to avoid an overflow.
+std::int64_t price_per_carat(std::int64_t value_cents, std::int64_t weight_centicarats) {
+  return std::clamp<std::int64_t>(value_cents, 0, kValueMaxCents) * 100 / weight_centicarats;
+}
+
 bool is_far_from_price(std::int64_t price, std::int64_t reference) {
   return reference > 0 && (price > kPriceFactor * reference || price * kPriceFactor < reference);
 }
 
 void add_unusual(const EventCheck& check, const Figures& figures, const std::optional<Usual>& usual) {
   if (!usual || figures.weight_centicarats <= 0) return;
-  const std::int64_t price = figures.value_cents.value_or(0) * 100 / figures.weight_centicarats;
+  const std::int64_t price = price_per_carat(figures.value_cents.value_or(0), figures.weight_centicarats);
   if (figures.value_cents && is_far_from_price(price, usual->carat_cents))
     check.warn("price",
                "The price per carat is US$ {price}, but the usual price is US$ {usual}. Check the decimal points in "
                "the weight and the value.",
                {{"price", format_hundredths(price)}, {"usual", format_hundredths(usual->carat_cents)}});
-  if (usual->weight_centicarats > 0 && figures.weight_centicarats >= kWeightFactor * usual->weight_centicarats)
+  if (usual->weight_centicarats > 0 && figures.weight_centicarats / kWeightFactor >= usual->weight_centicarats)
     check.warn("weight", "The weight is {carats} ct, but the usual weight is {usual} ct. Check the decimal point.",
                {{"carats", format_hundredths(figures.weight_centicarats)},
                 {"usual", format_hundredths(usual->weight_centicarats)}});
@@ -78,9 +83,9 @@ void add_unusual_change(const EventCheck& check, const AmendmentDraft& draft, st
   const std::int64_t value = draft.after.value_cents();
   const std::int64_t old_weight = draft.before.weight_centicarats();
   if (!usual || weight <= 0) return;
-  if (old_weight > 0 && usual->carat_cents == draft.before.value_cents() * 100 / old_weight) {
+  if (old_weight > 0 && usual->carat_cents == price_per_carat(draft.before.value_cents(), old_weight)) {
     const std::int64_t old_price = std::exchange(usual->carat_cents, 0);
-    if (const std::int64_t price = value * 100 / weight; value != 0 && is_far_from_price(price, old_price))
+    if (const std::int64_t price = price_per_carat(value, weight); value != 0 && is_far_from_price(price, old_price))
       check.warn(
           "price_changed",
           "The price per carat changes from US$ {before} to US$ {price}. Check the new figures against the invoice.",
@@ -153,7 +158,7 @@ Usual usual_among(const std::vector<const v1::Event*>& events) {
     const Figures figures =
         event->other().UnpackTo(&record) ? figures_of(record, false) : figures_of(event->certificate_issue(), false);
     if (figures.weight_centicarats <= 0) continue;
-    if (figures.value_cents) prices.push_back(*figures.value_cents * 100 / figures.weight_centicarats);
+    if (figures.value_cents) prices.push_back(price_per_carat(*figures.value_cents, figures.weight_centicarats));
     weights.push_back(figures.weight_centicarats);
   }
   const auto median = [](std::vector<std::int64_t>& values) {

@@ -51,6 +51,7 @@ TEST(Warnings, FlagOutlyingPriceOrWeight) {
   EXPECT_EQ(issue(10'000, 1'000'000), "weight");
   EXPECT_EQ(issue(100'000, 100'000), "price weight") << "a decimal point is missing";
   EXPECT_EQ(issue(9'999, 999'900), "");
+  EXPECT_EQ(issue(1'000, 1'844'674'407'470'955), "price") << "an overflow would give the usual price";
 }
 
 TEST(Warnings, FlagReceiptThatDiffersFromDeclaration) {
