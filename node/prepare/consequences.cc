@@ -98,6 +98,7 @@ constexpr auto kFindingRules = [] {
       {kPriceInText,            {kWarn,   kWarn,   kStop,   kStop}},
       {kValueExceeds,           {kRefuse, kRefuse, kStop,   kStop},   counts_value_twice, Reason::BAD_AMOUNT},
       {kValueExceeds,           {kWarn,   kWarn,   kStop,   kStop},   is_new_delivery},
+      {"unopened",              {kWarn,   kWarn,   kStop,   kStop},   is_new_delivery},
       {"repeat",                {kWarn,   kWarn,   kStop,   kStop},   may_count_twice},
       {kOpeningStock,           {kWarn,   kWarn,   kStop,   kStop},   may_count_twice},
       {kOpeningStock,           {kWarn,   kWarn,   kAsk,    kAsk}},

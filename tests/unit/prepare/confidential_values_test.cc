@@ -32,8 +32,11 @@ class ConfidentialCompletion : public testing::Test {
   /// Dry-runs the events for a sender that opens the values of India, if `opens` is set and `may_open` passes.
   json::array completed(const Signer& signer, const json::array& events, bool opens = true,
                         RevealedState::Filter may_open = {}) {
-    const json::object body{
-        {"key", signer.public_key().hex()}, {"day", format_date(world_.today())}, {"try", true}, {"events", events}};
+    const json::object body{{"key", signer.public_key().hex()},
+                            {"day", format_date(world_.today())},
+                            {"try", true},
+                            {"batch", is_batch_},
+                            {"events", events}};
     CompletionContext context{.state = world_.state(), .status = WorldStatus{world_.now()}, .genesis_time = {}};
     context.lookups.usual = [](const std::string&) { return Usual{.carat_cents = 10'000}; };
     if (opens) context.open = keyring_.opener();
@@ -60,6 +63,7 @@ class ConfidentialCompletion : public testing::Test {
 
   World world_ = ledger::partial_world(make_confidential);
   const Keyring keyring_ = keyring_of({"IN"}, world_chain_id());
+  bool is_batch_ = false;
 };
 
 TEST_F(ConfidentialCompletion, ARowNamesItsRemedyAndIsNotDoneWhileItsCorrectionIsPending) {
@@ -113,6 +117,21 @@ TEST_F(ConfidentialCompletion, ReturnsTheEncryptedBytesOnlyOfAnEventThatShouldBe
 
   accept(world_, office_key("IN"), event);
   EXPECT_FALSE(entry(office_key("IN"), result.at("event").as_object()).contains("bytes")) << "it is on the ledger";
+}
+
+TEST_F(ConfidentialCompletion, ABatchLeavesOutADeliveryWhoseValueItCannotCompare) {
+  const json::object first = entry(office_key("IN"), receipt({{"carats", "6000.00"}, {"usd", "600000.00"}}));
+  accept(world_, office_key("IN"), event_from_json(first.at("event").as_object()).value());
+  const json::object rest{{"action", "receipt.supplement"},
+                          {"number", kNumber},
+                          {"id", "REST"},
+                          {"carats", "4000.00"},
+                          {"usd", "400000.00"},
+                          {"parcels", 1}};
+  EXPECT_EQ(entry(office_key("IN"), rest, false).at("stops"), json::array());
+  is_batch_ = true;
+  EXPECT_EQ(entry(office_key("IN"), rest).at("stops"), json::array());
+  EXPECT_EQ(entry(office_key("IN"), rest, false).at("stops"), json::parse(R"(["unopened"])"));
 }
 
 TEST_F(ConfidentialCompletion, AsksForAValueThatItCannotOpen) {
