@@ -61,7 +61,7 @@ struct CommandPreparer {
       if (session.values && prepare::involves_correction(subject.event))
         return with_prices(session.values->revealed(state));
       // An event without a price must not wait for the signer's own node.
-      if (!session.values || !can_have_prices(subject.event)) return with_prices(state);
+      if (!session.values || !prepare::needs_prices(subject.event)) return with_prices(state);
       return with_prices(RevealedState(state, session.values->opener()));
     };
     return session.status ? session.ledger.read_stored(subject.party, with_view) : founding.read(with_view);

@@ -8,15 +8,8 @@
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/formats.h"
-#include "proto/messages/event.h"
-#include "proto/messages/schema.h"
 
 namespace kimberlite::cli {
-
-bool can_have_prices(const v1::Event& event) {
-  const EventKind* kind = event_kind_named(event_name(event));
-  return kind != nullptr && (!kind->price_fields.empty() || kind->name == "correct.sign");
-}
 
 CachedLedger::CachedLedger(LedgerBackend& backend, SteadyClock now)
     : backend_(backend),

@@ -30,9 +30,6 @@ inline constexpr std::chrono::seconds kRecordCacheAgeMax{60};
 
 using SteadyClock = std::function<std::chrono::steady_clock::time_point()>;
 
-/// Returns true if reviewing the event needs the prices on the ledger.
-bool can_have_prices(const v1::Event& event);
-
 class CachedLedger {
  public:
   /// REQUIRES: `backend` outlives this object.

@@ -109,7 +109,7 @@ Result<prepare::Review> LineReviewer::prepare_event(const ActiveLine& active, Su
       .is_of_register = line.printed != nullptr,
       .despite = despite};
   const auto use = [&](const prepare::LedgerView& view) { return preparer_.review(view, intention); };
-  TRY_ASSIGN(prepare::Review reviewed, context_.read(active, use, can_have_prices(stated.event)));
+  TRY_ASSIGN(prepare::Review reviewed, context_.read(active, use, prepare::needs_prices(stated.event)));
   // Without the tables, later rows would take the lots of this one.
   if (reviewed.refusal && reviewed.refusal->reason == Reason::UNAVAILABLE) return std::unexpected(*reviewed.refusal);
   if (context_.options.on_filled_digest && !prepare::is_routine_event(stated.event) && !reviewed.filled.empty())

@@ -180,7 +180,8 @@ void ResultCollector::report_refused_lines(bool nodes_respond) {
       const auto compare = [&](const prepare::LedgerView& view) {
         return prepare::find_on_ledger(view.revealed, *line.event, result.party, *line.filled_fields);
       };
-      const auto known = context_.ledger.read_view(result.party, context_.now(), can_have_prices(*line.event), compare);
+      const auto known =
+          context_.ledger.read_view(result.party, context_.now(), prepare::needs_prices(*line.event), compare);
       nodes_respond = known.has_value();
       if (known && known->explains(result.reason)) result.message = known->explain(result.message);
       if (known && known->is_same()) mark_on_ledger(*line.event, result);

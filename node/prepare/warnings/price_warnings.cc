@@ -11,10 +11,12 @@
 #include <utility>
 
 #include "kimberlite/v1/corrections.pb.h"
+#include "kimberlite/v1/stock.pb.h"
 #include "node/ledger/corrections/proposals.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/prepare/warnings/event_check.h"
+#include "node/prepare/warnings/warnings.h"
 #include "proto/confidential/value.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
@@ -26,7 +28,7 @@ namespace {
 /// A smaller price is too likely to equal a count or a part of a date.
 constexpr std::int64_t kRecognizedPriceCentsMin = 10'000;
 /// The rules refuse a longer reason, and the search for numbers takes quadratic time.
-constexpr std::size_t kScannedCauseBytesMax = 200;
+constexpr std::size_t kScannedCauseBytesMax = 400;
 constexpr std::array<std::string_view, 7> kDollarWords{"$", "usd", "dollar", "dólar", "долл", "美元", "دولار"};
 
 /// Returns the digits of each number in a text, with and without the groups that follow a separator.
@@ -46,13 +48,14 @@ std::set<std::string> numbers_in_text(std::string_view text) {
   return numbers;
 }
 
-/// Returns the reasons that a correction, or any event about a certificate, would publish.
+/// Returns the reasons that a correction, a write-off or any event about a certificate, would publish.
 std::vector<std::string> published_reasons(const v1::Event& event, const google::protobuf::Message& message) {
   std::vector<std::string> reasons;
   if (event_certificate_number(event).empty() && !event.other().Is<v1::CorrectReject>() &&
-      !ledger::proposes_correction(message))
+      !event.other().Is<v1::StockWriteOff>() && !ledger::proposes_correction(message))
     return reasons;
-  for (const char* name : {"cause", "correction_cause", "late_cause", "ban_exception", "found", "response"}) {
+  for (const char* name :
+       {"cause", "correction_cause", "late_cause", "ban_exception", "duplicate_cause", "found", "finding", "text"}) {
     const google::protobuf::FieldDescriptor* field = message.GetDescriptor()->FindFieldByName(name);
     if (field == nullptr || field->type() != google::protobuf::FieldDescriptor::TYPE_STRING) continue;
     if (std::string text = message.GetReflection()->GetString(message, field); !text.empty())
@@ -102,6 +105,14 @@ bool proposes_unopened_value(const ledger::Context& rules, const std::string& id
 }
 
 }  // namespace
+
+bool needs_prices(const v1::Event& event) {
+  const auto content = open_event(event);
+  if (!content) return false;
+  if (!content->kind->price_fields.empty() || event.other().Is<v1::CorrectSign>()) return true;
+  return std::ranges::any_of(published_reasons(event, *content->message),
+                             [](const std::string& text) { return std::ranges::any_of(text, absl::ascii_isdigit); });
+}
 
 void add_price_warnings(const EventCheck& check) {
   const auto content = open_event(check.event);

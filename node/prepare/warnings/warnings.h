@@ -47,6 +47,9 @@ inline constexpr std::string_view kRecordedExport = "recorded_export";
 /// The warning that a reason seems to contain a price that some of its readers may not see.
 inline constexpr std::string_view kPriceInText = "price_in_text";
 
+/// Returns true if the warnings about the event depend on the ledger's prices. Revealing those can take a request.
+bool needs_prices(const v1::Event& event);
+
 /// A callback that returns the median price and weight of an exporter, or nullopt if they are unknown or the client may
 /// not read them. `exporter` is empty for the signer's own exports. It is called at most once, and only for an event
 /// that states a price.

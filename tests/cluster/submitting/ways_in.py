@@ -59,6 +59,12 @@ def export(number="IN-0000001", **fields):
     return step("cert.issue", number, **usual | goods("10.00", "5000.00") | fields)
 
 
+def write_off(**fields):
+    return dict(
+        action="stock.write_off", kind="polished", carats="1.00", trader="IN-TRADER-01", allocated=True, **fields
+    )
+
+
 def hold(number):
     return step("receipt.hold", number, cause="The stones may be synthetic")
 
@@ -104,6 +110,9 @@ CASES = [
     Case("too little stock", [], export(basis="reexport", origin="NA", allocated=True), "", REFUSED, REFUSED),
     Case("an unknown certificate", [], receipt("BW-0000999"), "", REFUSED, REFUSED),
     batch_stop("a price in a reason", [], receipt("BW-0000001", cause="invoice of USD 48250"), "price_in_text"),
+    batch_stop("a bare price in a hold", [], hold("BW-0000001") | {"cause": "invoice of 48,250.00"}, "price_in_text"),
+    batch_stop("a price in a note", [], step("cert.note", "BW-0000001", text="invoice of 48250"), "price_in_text"),
+    batch_stop("a price in a write-off", [], write_off(cause="insured for USD 500"), "price_in_text"),
     batch_stop("held goods", [*shipped("BW-0000003"), hold("BW-0000003")], receipt("BW-0000003"), "held"),
     batch_stop("held goods, with a reason", [], receipt("BW-0000003", cause="The trader is absent"), "held"),
     batch_stop("held goods on paper", [paper("NA-0000003"), hold("NA-0000003")], receipt("NA-0000003"), "held"),
