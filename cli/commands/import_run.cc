@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "cli/event/confirmation.h"
+#include "cli/event/referenced_records.h"
 #include "cli/event/event_verbs.h"
 #include "cli/home/access_key.h"
 #include "cli/home/files.h"
