@@ -236,8 +236,8 @@ Result<void> review_signed_file(EventSession& session, SignedEvent& file) {
 }
 
 bool can_move_write_offs(std::string_view event) {
-  constexpr std::string_view kEvents[] = {"cert.issue", "correct.certificate", "correct.receipt", "correct.undo",
-                                          "correct.cancel"};
+  constexpr std::string_view kEvents[] = {"cert.issue",   "correct.certificate", "correct.receipt",
+                                          "correct.undo", "correct.cancel",      "stock.write_off"};
   return std::ranges::count(kEvents, event) > 0;
 }
 
