@@ -17,8 +17,8 @@ LaterDraws::LaterDraws(const StateReader& state, std::int32_t day, const std::se
   const auto add = [&](const auto& entry, const std::string& id, std::int32_t entry_day) {
     for (const v1::Source& source : entry.sources())
       if (const auto lot = facts::find_stock_lot(state, source.number()); entry.allocated() && lot && fits(*lot))
-        draws_.push_back({id, std::max(lot->day.value_or(day), day), std::max(entry_day, day),
-                          source.weight_centicarats(), ledger::listed_origins(entry)});
+        draws_.push_back({std::max(lot->day.value_or(day), day), std::max(entry_day, day), source.weight_centicarats(),
+                          id, lot->id, ledger::listed_origins(entry)});
   };
   for (const std::string& key : keys) {
     const std::string value = state.get(key).value_or("");
@@ -50,10 +50,10 @@ std::int64_t LaterDraws::weight_allowed_from(std::int32_t receipt_day, const led
   return std::max<std::int64_t>(allowed, 0);
 }
 
-std::string LaterDraws::example() const {
+std::optional<LaterDraws::Draw> LaterDraws::example() const {
   const auto draw =
       std::ranges::find_if(draws_, [&](const Draw& one) { return one.receipt_day == day_ && one.entry_day > day_; });
-  return draw == draws_.end() ? "" : draw->entry;
+  return draw == draws_.end() ? std::nullopt : std::optional(*draw);
 }
 
 }  // namespace kimberlite::prepare

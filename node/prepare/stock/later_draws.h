@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -17,6 +18,15 @@ namespace kimberlite::prepare {
 
 class LaterDraws {
  public:
+  struct Draw {
+    std::int32_t receipt_day;
+    std::int32_t entry_day;
+    std::int64_t weight;
+    std::string entry = {};
+    std::string lot = {};
+    ledger::OriginSet origins = {};  ///< of the entry
+  };
+
   /// `day` is the late entry's date, and `keys` are the state keys of the other entries. Only their draws on lots that
   /// satisfy `fits` count.
   LaterDraws(const StateReader& state, std::int32_t day, const std::set<std::string>& keys,
@@ -25,19 +35,11 @@ class LaterDraws {
   /// Returns how much the entry can take from a lot of `receipt_day`, so that the stock was negative on no day in
   /// between. It counts only the entries that could have taken a lot with these `origins`.
   [[nodiscard]] std::int64_t weight_allowed_from(std::int32_t receipt_day, const ledger::OriginSet& origins = {}) const;
-  void take(std::int32_t receipt_day, std::int64_t weight) { draws_.push_back({{}, receipt_day, day_, weight, {}}); }
-  /// Returns the id of a later entry that took stock which existed on the late entry's date, or "".
-  [[nodiscard]] std::string example() const;
+  void take(std::int32_t receipt_day, std::int64_t weight) { draws_.push_back({receipt_day, day_, weight}); }
+  /// Returns a later entry's draw on stock that existed on the late entry's date. It prefers a re-export.
+  [[nodiscard]] std::optional<Draw> example() const;
 
  private:
-  struct Draw {
-    std::string entry;
-    std::int32_t receipt_day;
-    std::int32_t entry_day;
-    std::int64_t weight;
-    ledger::OriginSet origins;  ///< of the entry
-  };
-
   std::int32_t day_;
   std::vector<Draw> draws_;  ///< Their days are at least `day_`.
 };

@@ -147,7 +147,7 @@ class LotChoice {
     LaterDraws draws(state_, demand_.day, keys, [&](const facts::StockLot& lot) {
       return fits(lot) && (search_.owner.empty() || lot.owner == search_.owner);
     });
-    later_entry_ = draws.example();
+    later_draw_ = draws.example();
     for (const auto& [day, weight] : taken_later_) draws.take(std::max(day, demand_.day), weight);
     // Lots that the later entries could have taken come first, which also keeps the balances by origin.
     for (const bool is_by_origin : {true, false}) {
@@ -170,6 +170,7 @@ class LotChoice {
         return ++considered < kConsideredLotsMax;
       }));
     }
+    had_enough_ = draws.weight_allowed_from(demand_.day + 1) >= missing();
     return {};
   }
 
@@ -283,6 +284,19 @@ class LotChoice {
       if (ledger::origin_embargo(rules_.context(), origin)) search_.skipped_origins.insert(origin);
   }
 
+  /// Other sources can change the origins that a certificate prints, so no move is offered for a re-export.
+  void describe_later_draw(const LaterDraws::Draw& draw, Explanation& message) const {
+    message.add_remedy(
+        absl::StrCat("Entries with later dates, such as ", draw.entry, ", were allocated some of that day's stock."));
+    if (!had_enough_ || !state_.get(ledger::key_of<v1::CertificateRecord>(draw.entry))) return;
+    const std::int64_t freed = std::min(draw.weight, result_.shortfall);
+    message.add_remedy(
+        "If that re-export can have come from other lots, correct it" + by_correction("correct.certificate") +
+        absl::StrCat(": keep it allocated (allocated), and name all its sources, with ", format_hundredths(freed),
+                     " ct less from ", draw.lot,
+                     " and as much more from newer lots. Once that has taken effect, repeat this entry."));
+  }
+
   [[nodiscard]] Explanation describe_shortfall() const {
     Explanation message = absl::StrCat(
         is_partly_counted() ? "at least " : "", format_hundredths(result_.shortfall),
@@ -295,9 +309,7 @@ class LotChoice {
           result_.has_more ? "At least " : "", format_hundredths(result_.excluded), " ct are stopped or frozen",
           demand_.is_write_off ? ", and can be written off only by naming their lots."
                                : ". For goods that left before an embargo, name their lots."));
-    if (!later_entry_.empty())
-      message.add_remedy(absl::StrCat("Entries with later dates, such as ", later_entry_,
-                                      ", were allocated some of that day's stock."));
+    if (later_draw_) describe_later_draw(*later_draw_, message);
     if (!result_.producer.empty()) message.add_remedy(own_production_advice(result_.producer));
     if (omits_supplements_)
       message.add_remedy(
@@ -334,7 +346,8 @@ class LotChoice {
   std::int64_t kept_ = 0;                      ///< The carats that a corrected certificate already holds, and that fit.
   std::map<std::string, std::int64_t> reserved_ = demand_.reserved;         ///< Includes what it took from later lots.
   std::map<std::int32_t, std::int64_t> taken_later_ = demand_.taken_later;  ///< by date of receipt
-  std::string later_entry_;
+  std::optional<LaterDraws::Draw> later_draw_;
+  bool had_enough_ = false;  ///< True if later entries took all that is missing.
   std::set<std::string> seen_;
   std::map<std::string, bool> acts_for_;  ///< by participant
   std::size_t further_ = 0;

@@ -413,6 +413,19 @@ TEST_F(Allocating, ALateReturnTakesNoMoreThanWasInStockOnItsDate) {
   EXPECT_EQ(outcome(entry(without_trader)), "BW-0000002:40.00");
 }
 
+TEST_F(Allocating, ALateReturnIsToldHowToFreeItsOriginFromALaterReexport) {
+  receive("BW-0000001", 100);
+  const json::object then{{"write_off_date", format_date(world_.today())}, {"origins", "BW"}};
+  receive("ZA-0000001", 100);
+  enter(issue(80, {}));
+  EXPECT_THAT(refusal_without_move(write_off(101, then)), testing::Not(HasSubstr("correct.certificate")));
+  EXPECT_THAT(refusal_without_move(write_off(60, then)), HasSubstr("40.00 ct less from BW-0000001"));
+  const json::value sources =
+      json::parse(R"([{"number":"BW-0000001","carats":"40"},{"number":"ZA-0000001","carats":"40"}])");
+  enter(correction({{"allocated", true}, {"sources", sources}}));
+  EXPECT_EQ(outcome(entry(write_off(60, then))), "BW-0000001:60.00");
+}
+
 TEST_F(Allocating, ALateReexportKeepsItsLotsInACorrection) {
   receive("BW-0000001", 10);
   const json::object late = issue(10, {{"origin", "BW"}, {"late_cause", "entered late"}});
