@@ -61,13 +61,14 @@ class LotChoice {
   [[nodiscard]] bool is_partly_counted() const { return has_ended_early_ || search_.remaining_min > 0; }
 
   /// Declared stock can include a country's own stones, and an undeclared re-export says by its basis that it has none.
+  /// If its stock is short, that basis may be the mistake.
   [[nodiscard]] bool may_be_own_production() const {
     const auto is_import = [](const AllocatedLot& one) { return one.taken > 0 && one.lot.day; };
     if (!demand_.takes_imports || (missing() == 0 && std::ranges::none_of(result_.lots, is_import))) return false;
     const auto party = ledger::Transaction(state_).find<v1::ParticipantRecord>(search_.participant);
     if (!party || (party->role() != "producer" && party->role() != "both")) return false;
     if (!demand_.origins.known.empty()) return demand_.origins.known.contains(search_.participant);
-    return demand_.is_write_off &&
+    return (demand_.is_write_off || missing() > 0) &&
            (party->role() == "producer" || candidates_.exports_production(search_.participant, day_of(now_)));
   }
 

@@ -581,6 +581,8 @@ TEST_F(Allocating, AProducerIsToldThatItsOwnStonesAreNotInStock) {
   EXPECT_TRUE(is_told("producer", write_off(11)));
   EXPECT_TRUE(is_told("producer", issue(5, {{"origins", "BW,IN"}})));
   EXPECT_FALSE(is_told("producer", write_off(5, {{"origins", "BW"}})));
+  EXPECT_TRUE(is_told("producer", issue(11, {})));
+  EXPECT_FALSE(is_told("producer", issue(5, {})));
   EXPECT_FALSE(is_told("trader", write_off(5)));
   EXPECT_FALSE(is_told("both", write_off(5)));
   accept(world_, office_key("IN"), production(world_, "IN-0000009", "AE", 100));
