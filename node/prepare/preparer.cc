@@ -9,12 +9,11 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "kimberlite/v1/stock.pb.h"
-#include "node/facts/concerns/certificate_steps.h"
 #include "node/facts/rules_view.h"
 #include "node/facts/state_view.h"
 #include "node/ledger/rules_version/rules_version.h"
-#include "node/ledger/transaction.h"
 #include "node/prepare/corrections/review.h"
+#include "node/prepare/rows/acknowledged_rows.h"
 #include "node/prepare/rows/paper_history.h"
 #include "node/prepare/rows/references.h"
 #include "node/prepare/seals.h"
@@ -26,9 +25,12 @@
 namespace kimberlite::prepare {
 namespace {
 
-/// Identifies a step that puts goods on hold. Only the reason tells an officer's hold from another one.
-std::string holding_step(std::string_view event, const std::string& number, const std::string& cause) {
-  return absl::StrCat(std::string(event), " ", number_key(number), " ", event == "receipt.hold" ? cause : "");
+/// Identifies a step that puts goods on hold. Only its details tell an officer's hold from another one.
+template <typename Hold>
+std::string holding_step(std::string_view event, const std::string& number, const Hold& hold) {
+  const std::string details = absl::StrCat(hold.measured_centicarats(), " ", hold.counted_parcels(), " ",
+                                           hold.seal_condition(), " ", hold.cause());
+  return absl::StrCat(std::string(event), " ", number_key(number), " ", event == "receipt.hold" ? details : "");
 }
 
 Completed complete_from_genesis(const LedgerView& ledger, const Intention& intention) {
@@ -82,8 +84,7 @@ void Preparer::announce(const std::string& party, const std::vector<const v1::Ev
   if (std::ranges::none_of(events, &v1::Event::has_receipt_confirm)) return;
   for (const v1::Event* event : events)
     if (event->has_receipt_hold() || event->has_receipt_acknowledge() || event_name(*event) == "cert.record")
-      holding_steps_.insert(
-          holding_step(event_name(*event), event_certificate_number(*event), event->receipt_hold().cause()));
+      holding_steps_.insert(holding_step(event_name(*event), event_certificate_number(*event), event->receipt_hold()));
 }
 
 Review Preparer::review(const LedgerView& ledger, const Intention& intention) {
@@ -156,7 +157,7 @@ void Preparer::assess(const LedgerView& ledger, const Intention& intention, Revi
        .has_paper_history = is_batch && !admitted_by_batch_.contains(signer.party) &&
                             end_of_paper_history(ledger.visible, signer.party, result.event),
        .is_held_by_batch = is_batch && !intention.is_of_register && result.advice.concerns.find("held") != nullptr &&
-                           is_held_by_batch(ledger.stored, result.event),
+                           is_held_by_batch(ledger, intention.office.party, result.event),
        .is_of_register = intention.is_of_register},
       result.advice);
   if (!result.refusal) result.refusal = std::move(refusal);
@@ -198,11 +199,12 @@ std::optional<Usual> Preparer::usual_for(const std::string& exporter, const std:
   return usual;
 }
 
-bool Preparer::is_held_by_batch(const StateReader& state, const v1::Event& event) const {
-  if (!event.has_receipt_confirm()) return false;
-  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(event.receipt_confirm().number());
-  const v1::HistoryLine* step = certificate ? facts::step_into_state(*certificate) : nullptr;
-  return step != nullptr && holding_steps_.contains(holding_step(step->event(), certificate->number(), step->cause()));
+bool Preparer::is_held_by_batch(const LedgerView& ledger, const std::string& party, const v1::Event& event) const {
+  const auto is_announced = [&](const v1::HistoryLine& step) {
+    return holding_steps_.contains(holding_step(step.event(), event.receipt_confirm().number(), step));
+  };
+  const std::vector<v1::HistoryLine> steps = steps_behind_hold(ledger, party, event);
+  return !steps.empty() && std::ranges::all_of(steps, is_announced);
 }
 
 }  // namespace kimberlite::prepare

@@ -82,7 +82,7 @@ class Preparer {
   void assess(const LedgerView& ledger, const Intention& intention, Review& result);
   Advice advice_from_ledger(const LedgerView& ledger, const Intention& intention, const Review& result);
   std::optional<Usual> usual_for(const std::string& exporter, const std::string& signer);
-  [[nodiscard]] bool is_held_by_batch(const StateReader& state, const v1::Event& event) const;
+  [[nodiscard]] bool is_held_by_batch(const LedgerView& ledger, const std::string& party, const v1::Event& event) const;
 
   /// Finding what took the carats costs many queries, so a batch does it only for its first refusals.
   static constexpr int kExplainedRefusalsMax = 20;

@@ -164,15 +164,15 @@ Result<LineStep> LinePlanner::resume(ActiveLine& active, const Verdict& verdict)
 
 Result<std::vector<std::string>> LinePlanner::decided_findings(const ActiveLine& active) {
   std::vector<std::string> despite = context_.options.despite;
-  TRY_ASSIGN(const std::string envelope_id, context_.read(active, [&](const LedgerView& view) {
-    return prepare::acknowledgement_behind_hold(view, active.result.party, *active.line->event);
+  TRY_ASSIGN(const auto steps, context_.read(active, [&](const LedgerView& view) {
+    return prepare::steps_behind_hold(view, active.result.party, *active.line->event);
   }));
-  if (envelope_id.empty()) return despite;
+  if (steps.size() != 1 || steps.front().event() != "receipt.acknowledge") return despite;
   if (!added_acknowledgements_) {
     TRY_ASSIGN(auto ids, context_.journal.added_acknowledgements(context_.genesis.chain_id));
     added_acknowledgements_ = std::move(ids);
   }
-  if (added_acknowledgements_->contains(envelope_id)) despite.emplace_back("held");
+  if (added_acknowledgements_->contains(steps.front().envelope_id())) despite.emplace_back("held");
   return despite;
 }
 

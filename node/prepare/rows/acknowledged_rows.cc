@@ -1,10 +1,12 @@
 #include "node/prepare/rows/acknowledged_rows.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/facts/rules_view.h"
 #include "node/facts/verdicts/certificate_ids.h"
+#include "node/ledger/certificate/steps.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/transaction.h"
@@ -37,20 +39,28 @@ RowPlan second_acknowledgement() {
            "To correct it, run `kimberlite acknowledge`."}};
 }
 
-std::string acknowledgement_behind_hold(const LedgerView& ledger, const std::string& party, const v1::Event& event) {
+std::vector<v1::HistoryLine> steps_behind_hold(const LedgerView& ledger, const std::string& party,
+                                               const v1::Event& event) {
   if (!event.has_receipt_confirm()) return {};
   const std::string id = facts::resolve_numbers_in(ledger.stored, event, party).event.receipt_confirm().number();
   const auto certificate = ledger::Transaction(ledger.stored).find<v1::CertificateRecord>(id);
   if (!certificate || certificate->state() != v1::CERTIFICATE_STATE_HELD) return {};
   facts::RulesView rules(ledger.stored, ledger.now);
-  if (!certificate->printed_number().empty() && !ledger::cause_of_hold(rules.context(), *certificate).empty())
-    return {};
-  std::string envelope_id;
-  for (const v1::HistoryLine& line : certificate->history()) {
-    if (line.event() == "receipt.hold" || line.event() == "receipt.withdraw") return {};
-    if (line.event() == "receipt.acknowledge") envelope_id = line.envelope_id();
+  std::vector<v1::HistoryLine> steps;
+  for (const v1::HistoryLine& line : std::views::reverse(certificate->history())) {
+    const bool starts_on_hold =
+        line.event() == "cert.record" && !ledger::cause_of_hold(rules.context(), *certificate).empty();
+    if (starts_on_hold || line.event().starts_with("receipt.")) steps.push_back(line);
+    // Goods that are on hold can be held again only to state a measurement.
+    if (line.event() == "receipt.hold" && !ledger::has_measurement(line)) break;
   }
-  return envelope_id;
+  const v1::Acknowledgement& found = certificate->acknowledgement();
+  const bool found_as_declared = found.weight_centicarats() == certificate->weight_centicarats() &&
+                                 found.parcels() == certificate->parcels() &&
+                                 certificate->earlier_acknowledgements().empty();
+  if (found_as_declared && steps.size() > 1)
+    std::erase_if(steps, [](const v1::HistoryLine& line) { return line.event() == "receipt.acknowledge"; });
+  return steps;
 }
 
 }  // namespace kimberlite::prepare

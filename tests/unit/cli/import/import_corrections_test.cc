@@ -153,6 +153,23 @@ TEST_F(ImportAfterCorrection, DoesNotRepeatAWithdrawalOfVersion4) {
   EXPECT_EQ(repeat(with_cause("receipt.withdraw", kExport)), "");
 }
 
+TEST_F(ImportAfterCorrection, AFurtherHoldDoesNotMakeAnEarlierOneTheFilesOwn) {
+  ship_with_corrections();
+  const StateChanges shipped = ledger_.state;
+  const std::string file = with_cause("receipt.hold", kExport, R"(,"measured_carats":"10.00")") + receipt("10.00");
+  for (const std::string& earlier :
+       {with_cause("receipt.hold", kExport), line_of("receipt.acknowledge", kExport, R"(,"carats":"6.00")")}) {
+    enter(earlier);
+    EXPECT_EQ(run_import(file), "1 accepted, 0 known, 0 recorded, 0 held; 2  ") << earlier;
+    EXPECT_THAT(failures(), ::testing::EndsWith("--despite held."));
+    ledger_.state = shipped;
+    enter(earlier + file);
+    ledger_.state = shipped;
+  }
+  enter(line_of("receipt.acknowledge", kExport, R"(,"carats":"10.00")"));
+  enter(file);
+}
+
 TEST_F(ImportAfterCorrection, ReportsACorrectionAsDoneOnlyAfterItsLastSignature) {
   ship_with_corrections();
   enter(with_cause("receipt.hold", kExport));
