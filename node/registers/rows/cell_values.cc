@@ -33,7 +33,9 @@ bool begins_entry(const FieldDescriptor& list, std::string_view text) {
   if (list.message_type() == nullptr || colon == std::string_view::npos) return false;
   const v1::FieldOption& first = field_option(*list.message_type()->field(0));
   const std::string code = normalize_code(first, text.substr(0, colon));
-  return first.form() == v1::FieldOption::HS_CODE ? is_hs_code(code) : is_holder_code(code);
+  if (first.form() == v1::FieldOption::HS_CODE) return is_hs_code(code);
+  return is_holder_code(code) ||
+         (first.form() == v1::FieldOption::SOURCE_NUMBER && !parse_typed_id(code).suggestion.empty());
 }
 
 std::vector<std::string_view> entries_of(const FieldDescriptor& list, std::string_view cell) {

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
@@ -82,8 +83,10 @@ void pad_short_numbers(Table& table, const RegisterMap& answers, const ReadingOp
   }
   for (const auto& [prefix, rows] : short_rows) {
     const auto country = known_country_of(prefix, options.participants);
-    const bool is_habit = has_feature(options.rules_version, RulesFeature::kDigitsAsPrinted) && rows.size() > 1 &&
-                          !with_complete.contains(prefix);
+    const bool is_new =
+        country && options.signers.contains(country->code) && (answers.event.empty() || answers.event == kIssueEvent);
+    const bool is_habit = has_feature(options.rules_version, RulesFeature::kDigitsAsPrinted) &&
+                          (is_new || rows.size() > 1) && !with_complete.contains(prefix);
     if (!country || (!is_habit && !(options.is_unconnected && options.is_unconnected(country->code)))) continue;
     for (Row* row : rows) {
       row->cells[column] = parse_typed_id(cell_text(*row, column)).suggestion;

@@ -17,7 +17,8 @@ void add_number_prefixes(Table& table, const RegisterMap& answers, const Partici
                          SheetReading& reading);
 
 /// Rewrites numbers such as "AO 38001" to "AO-0038001". The number of a connected participant is padded only if the
-/// rules ignore leading zeros, and the table has several with its prefix, all short. It is otherwise a typing error.
+/// rules ignore leading zeros, and all numbers with its prefix are short. A single one must also be the signer's new
+/// certificate. It is otherwise a typing error.
 void pad_short_numbers(Table& table, const RegisterMap& answers, const ReadingOptions& options);
 
 }  // namespace kimberlite::registers

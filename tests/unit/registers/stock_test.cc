@@ -170,6 +170,13 @@ TEST_F(StockSheets, RegistersCarryTheNewFields) {
   EXPECT_EQ(office_.read("Certificate number,Carats\nAO-0000001,1\n"), "[receipt.acknowledge AO-0000001 1.00]\n");
 }
 
+TEST_F(StockSheets, ANewNumberAndItsSourcesAreReadAsPrinted) {
+  office_.options.signers = {"BW"};
+  const std::string sheet = "Certificate number,Destination,Carats,Drawn from\nBW 7,IN,10,AO 204 (10 ct)\n";
+  EXPECT_THAT(column(sheet, "number"), ElementsAre("BW-0000007"));
+  EXPECT_THAT(column(sheet, "sources"), ElementsAre("AO 204 10.00"));
+}
+
 TEST_F(StockSheets, ShortNumbersArePaddedUnlessTheyAreTypingErrors) {
   office_.options.is_unconnected = [](const std::string& code) { return code == "AO"; };
   EXPECT_THAT(column("Certificate number,Carats\nAO 038001,1\nEU-10812345,1\nIN-0000001,1\nIN-000002,1\n", "number"),
