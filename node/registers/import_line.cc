@@ -33,7 +33,8 @@ void read_line_metadata(ImportLine& line) {
   if (line.fault) return;
   if (line.action.empty()) {
     line.fault = Error{Reason::BAD_REQUEST, "action", "the row does not name an event",
-                       "Add an event name, such as \"cert.ship\"."};
+                       line.fields.contains("event") ? R"(In JSON, the key is "action", not "event".)"
+                                                     : "Add an event name, such as \"cert.ship\"."};
     return;
   }
   if (!line.expect.empty() && line.expect != "accepted" && line.expect != "refused") {

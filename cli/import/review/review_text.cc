@@ -191,7 +191,8 @@ void print_mark_legend(const SigningReview& review, std::ostream& out) {
         const auto& type = *event_kind_named(event.action)->type;
         const bool is_single_origin = event.action == "cert.issue" && name == "origin";
         const std::string source(describe_default(*field_named(type, is_single_origin ? "origins" : name)));
-        filled[name][source].insert(event.action);
+        // The date of a step has no default in the schema.
+        filled[name][source.empty() ? "today at your office" : source].insert(event.action);
       }
   if (used.empty()) return;
   FieldList legend;

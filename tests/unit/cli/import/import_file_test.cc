@@ -7,6 +7,7 @@
 
 #include <absl/strings/str_cat.h>
 #include <fstream>
+#include <sstream>
 
 #include "cli/home/files.h"
 #include "cli/home/signing.h"
@@ -16,6 +17,7 @@
 #include "cli/import/import_check.h"
 #include "cli/import/import_report.h"
 #include "cli/import/journal.h"
+#include "cli/import/review/review_text.h"
 #include "cli/network/network_template.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
@@ -34,6 +36,19 @@ TEST(ImportFile, OfflineCheckComparesTheRowsOfARegister) {
   ASSERT_EQ(check.advice.lines.size(), 1U);
   EXPECT_EQ(check.advice.lines.front().subject, "BW-0000004");
   EXPECT_EQ(check.advice.lines.front().warnings.at(0).name, "price");
+}
+
+TEST(ImportFile, NamesTheJsonKeyOfTheEvent) {
+  const auto file = registers::read_import(R"({"event":"cert.ship"})", {.format = registers::ImportFormat::kNdjson});
+  EXPECT_TRUE(file->lines.at(0).fault.value().message.text().contains(R"("action", not "event")"));
+}
+
+TEST(SigningReview, ExplainsTheOfficesDate) {
+  SigningReview review(1);
+  review.add(1, {"receipt.confirm", "IN", {{"receipt_date", "2027-01-02"}}, {{"receipt_date", kFilledMark}}});
+  std::ostringstream text;
+  print_signing_review(review, text);
+  EXPECT_TRUE(text.str().contains("receipt_date: today at your office")) << text.str();
 }
 
 TEST(ImportFile, ShapesAreCheckedWithoutSending) {
