@@ -30,6 +30,7 @@
 #include "cli/proofs/log_comparison.h"
 #include "cli/recovery/recovery_report.h"
 #include "cli/terminal/context.h"
+#include "cli/terminal/option_checks.h"
 #include "cli/terminal/progress.h"
 #include "cli/terminal/table.h"
 #include "cli/witness/fork_file.h"
@@ -331,10 +332,7 @@ void add_source_options(CLI::App& command, AuditOptions& options) {
       .add_option("--tiles", options.tiles,
                   "Location of the log: a mirror folder or http://HOST:PORT (default: a configured node)")
       ->type_name("URL|DIR");
-  auto* genesis = command
-                      .add_option("--genesis", options.genesis,
-                                  "Genesis document to trust (default: genesis.json in the home folder)")
-                      ->type_name("FILE");
+  auto* genesis = add_genesis_option(command, options.genesis);
   command
       .add_option("--fingerprint", options.fingerprint,
                   "Fetch the genesis document with the log, and trust it only if it has this fingerprint (chain id). "
@@ -347,7 +345,7 @@ void add_source_options(CLI::App& command, AuditOptions& options) {
 
 void add_audit_commands(CLI::App& app, Context& context) {
   auto* audit_command = app.add_subcommand("audit", "Verify the whole log, trusting only the genesis document");
-  const auto audit_options = std::make_shared<AuditOptions>();
+  auto* audit_options = context.run_with_arguments(*audit_command, audit);
   add_source_options(*audit_command, *audit_options);
   audit_command
       ->add_option("--sqlite", audit_options->sqlite, "Write the verified ledger to a new SQLite database file")
@@ -374,13 +372,11 @@ void add_audit_commands(CLI::App& app, Context& context) {
       "--documents, the files come from the node that --http names, or else from the first configured node that "
       "responds. The exit code is 4 if a file is damaged, and 5 if the node lacks or refuses one. Documents that your "
       "key may not read are listed, but do not change the exit code.");
-  context.on_run(*audit_command, [&context, audit_options] { return audit(context, *audit_options); });
   auto* mirror_command =
       app.add_subcommand("mirror", "Copy the log to a folder that you can audit or publish (C2SP tlog-tiles format)");
-  const auto mirror_options = std::make_shared<AuditOptions>();
+  auto* mirror_options = context.run_with_arguments(*mirror_command, mirror);
   add_source_options(*mirror_command, *mirror_options);
   mirror_command->add_option("--out", mirror_options->out, "Folder to create or update")->required()->type_name("DIR");
-  context.on_run(*mirror_command, [&context, mirror_options] { return mirror(context, *mirror_options); });
   const auto add_signers_command = [&](const char* name, const char* help, const PrintSigners& print) {
     auto* command = app.add_subcommand(name, help);
     const auto options = std::make_shared<AuditOptions>();

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <boost/json.hpp>
 #include <filesystem>
-#include <memory>
 #include <string>
 
 #include "cli/commands/commands.h"
@@ -132,7 +131,7 @@ void add_disaster_recovery_command(CLI::App& app, Context& context) {
           ->add_subcommand("recovery",
                            "Check and sign a proposal to recover a network that has permanently lost its quorum")
           ->alias("rescue");
-  const auto options = std::make_shared<RecoveryArguments>();
+  auto* options = context.run_with_arguments(*command, review_and_sign_recovery);
   command->add_option("FILE", options->file, "Proposal file written by `kimberlited recovery propose`")->required();
   auto* party = command
                     ->add_option("--as", options->party,
@@ -160,7 +159,6 @@ void add_disaster_recovery_command(CLI::App& app, Context& context) {
       "The command refuses the proposal if it would discard a log entry that a proof file, signed checkpoint or mirror "
       "in the home folder shows to be final. From one home folder, you can sign only one proposal per epoch (a "
       "period with the same validators), unless you use --supersede.");
-  context.on_run(*command, [&context, options] { return review_and_sign_recovery(context, *options); });
 }
 
 }  // namespace kimberlite::cli

@@ -8,7 +8,6 @@
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <filesystem>
-#include <memory>
 #include <optional>
 
 #include "cli/commands/commands.h"
@@ -163,7 +162,7 @@ void print_file_check(std::ostream& out, const FileCheck& check) {
   }
 }
 
-ExitCode report_file_check(const Context& context, const std::string& text) {
+CommandResult report_file_check(const Context& context, const std::string& text) {
   const auto check = look_up_file(context, text);
   if (!check) {
     // This exit code must mean only that nothing cites the file, and not that a table or a URL was not found.
@@ -226,7 +225,7 @@ void add_attach_options(CLI::App& command, const EventVerb& verb, AttachOptions&
 void add_document_commands(CLI::App& app, Context& context) {
   CLI::App& group = *app.get_subcommand("document");
   auto* get = group.add_subcommand("get", "Download a document, and verify it against the ledger");
-  const auto arguments = std::make_shared<DocumentGetArguments>();
+  auto* arguments = context.run_with_arguments(*get, get_document);
   get->add_option("DOCUMENT", arguments->document,
                   "The document's id (PARTY-DIGEST), its digest, or a record that cites it, such as review/RV-BW-2007 "
                   "or annual-report/BW-2006")
@@ -242,15 +241,13 @@ void add_document_commands(CLI::App& app, Context& context) {
       "documents`.\nThe exit code is 7 if there is no such document, if you may not read it or if it is withdrawn, 3 "
       "if "
       "no node has the file, and 4 if a node sent a wrong file and no other node had the right one.");
-  context.on_run(*get, [&context, arguments] { return get_document(context, *arguments); });
   auto* check = group.add_subcommand("check", "Show which records cite a file, and who signed them");
-  const auto file = std::make_shared<std::string>();
+  auto* file = context.run_with_arguments(*check, report_file_check);
   check->add_option("FILE", *file, "The file to look up, or its SHA-256 digest")->required();
   check->footer(
       "The command hashes the file on this machine, and sends only the digest to a node. It verifies the documents and "
       "the signers of a review's report with proofs, but takes the list of citing events from the node.\nThe exit code "
       "is 7 if no event or document that you may read names the file.");
-  context.on_run(*check, [&context, file] { return report_file_check(context, *file); });
 }
 
 }  // namespace kimberlite::cli

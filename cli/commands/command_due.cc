@@ -14,6 +14,7 @@
 #include "cli/nodes/stale_warning.h"
 #include "cli/nodes/table_queries.h"
 #include "cli/terminal/context.h"
+#include "cli/terminal/option_checks.h"
 #include "cli/terminal/table.h"
 #include "proto/base/formats.h"
 
@@ -102,10 +103,7 @@ void add_due_command(CLI::App& app, Context& context) {
   command
       ->add_option("PARTICIPANT", *wanted, "Code of the participant whose duties to list (default: all participants)")
       ->transform([](const std::string& code) { return absl::AsciiStrToUpper(code); });
-  command
-      ->add_option("--tables", *file,
-                   "Read from a database written by `kimberlite audit --sqlite` instead of querying a node")
-      ->check(CLI::ExistingFile);
+  add_tables_option(*command, *file);
   context.on_run(*command, [&context, wanted, file] { return show_overdue(context, *wanted, *file); });
 }
 

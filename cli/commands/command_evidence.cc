@@ -7,7 +7,6 @@
 #include <boost/json.hpp>
 #include <filesystem>
 #include <map>
-#include <memory>
 #include <set>
 #include <string>
 #include <vector>
@@ -245,7 +244,7 @@ void add_evidence_command(CLI::App& app, Context& context) {
       "For each pair of conflicting messages, the command verifies both signatures and the owner of the key, trusting "
       "only the genesis document.\nThe exit code is 4 if any evidence fails verification, 5 if only some nodes "
       "respond, and 3 if no node responds.");
-  const auto arguments = std::make_shared<EvidenceArguments>();
+  auto* arguments = context.run_with_arguments(*command, show_evidence);
   auto* report = command
                      ->add_option("--report", arguments->reporter,
                                   "Record the verified evidence on the ledger, signing as this participant")
@@ -255,7 +254,6 @@ void add_evidence_command(CLI::App& app, Context& context) {
                    "Office that signs the report (default: the participant's first office)")
       ->type_name("NAME")
       ->needs(report);
-  context.on_run(*command, [&context, arguments] { return show_evidence(context, *arguments); });
 }
 
 }  // namespace kimberlite::cli

@@ -472,7 +472,7 @@ void add_genesis_check(CLI::App& network, Context& context) {
   auto* check = network.add_subcommand("check",
                                        "Print every field of a genesis document, and compare it with your signed offer "
                                        "and the settings that the founders agreed on");
-  const auto arguments = std::make_shared<GenesisCheckArguments>();
+  auto* arguments = context.run_with_arguments(*check, check_document);
   check->add_option("FILE", arguments->file, "Genesis document to check")->required();
   check
       ->add_option(
@@ -486,7 +486,6 @@ void add_genesis_check(CLI::App& network, Context& context) {
       ->type_name("FILE");
   check->add_flag("--joining", arguments->joining,
                   "Do not require your offer to be in the document, because you are joining a running network");
-  context.on_run(*check, [&context, arguments] { return check_document(context, *arguments); });
 }
 
 void add_offer(CLI::App& app, Context& context) {
@@ -548,13 +547,12 @@ void add_founding_commands(CLI::App& app, Context& context) {
   auto* network = app.get_subcommand("network");
   auto* gather = network->add_subcommand(
       "gather", "Build the genesis document from the founders' offers; the same input always gives the same document");
-  const auto arguments = std::make_shared<GatherArguments>();
+  auto* arguments = context.run_with_arguments(*gather, gather_offers);
   gather->add_option("OFFER", arguments->offers, "Offer files written by `kimberlite offer`")->required();
   gather->add_option("--template", arguments->template_file, "TOML file with all network settings except the founders")
       ->required()
       ->type_name("FILE");
   gather->add_option("--out", arguments->out, "Genesis document to write")->required()->type_name("FILE");
-  context.on_run(*gather, [&context, arguments] { return gather_offers(context, *arguments); });
   add_genesis_check(*network, context);
 }
 

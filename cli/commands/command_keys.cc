@@ -231,7 +231,7 @@ CommandResult prove_key(const Context& context, const KeyProofArguments& argumen
 void add_key_proof_command(CLI::App& keys, Context& context) {
   auto* command =
       keys.add_subcommand("prove", "Print a proof that you hold a key, so that another person can register it");
-  const auto arguments = std::make_shared<KeyProofArguments>();
+  auto* arguments = context.run_with_arguments(*command, prove_key);
   command->add_option("FILE", arguments->file, "File of the new key")->required();
   command->add_option("--party", arguments->party, "Code of the party for which the key will sign, such as BW")
       ->type_name("CODE")
@@ -247,7 +247,6 @@ void add_key_proof_command(CLI::App& keys, Context& context) {
   command->footer(
       "The command needs no network connection. If --for is a code, it needs genesis.json in the "
       "home folder, unless you add --admission.");
-  context.on_run(*command, [&context, arguments] { return prove_key(context, *arguments); });
 }
 
 Result<std::string> permissions_of_key(NodeClient& node, v1::KeyRecord key) {

@@ -3,7 +3,6 @@
 #include <CLI/CLI.hpp>
 #include <cstdint>
 #include <filesystem>
-#include <memory>
 #include <ostream>
 
 #include "cli/commands/commands.h"
@@ -49,7 +48,7 @@ void add_local_console_command(CLI::App& app, Context& context) {
   auto* command =
       app.add_subcommand("console", "Serve the web console on this machine, and sign with the keys in the home folder")
           ->alias("desk");
-  const auto options = std::make_shared<LocalConsoleArguments>();
+  auto* options = context.run_with_arguments(*command, run_local_console);
   command->add_option("--port", options->port, "Local port to listen on. Use 0 for any free port")
       ->check(CLI::Range(0, 65'535))
       ->capture_default_str();
@@ -62,7 +61,6 @@ void add_local_console_command(CLI::App& app, Context& context) {
       "values, the console encrypts prices on this machine, and "
       "sends no price to another government's node. A participant without a node reads values with the viewing keys in "
       "the home folder or in --viewing-keys.");
-  context.on_run(*command, [&context, options] { return run_local_console(context, *options); });
 }
 
 }  // namespace kimberlite::cli

@@ -2,7 +2,6 @@
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <map>
-#include <memory>
 #include <string>
 #include <vector>
 
@@ -95,9 +94,8 @@ CommandResult show_membership(const Context& context, const std::string& day) {
 void add_membership_command(CLI::App& app, Context& context) {
   auto* show = app.get_subcommand("membership")
                    ->add_subcommand("show", "List the participants with their membership status and rights");
-  const auto day = std::make_shared<std::string>();
+  auto* day = context.run_with_arguments(*show, show_membership);
   show->add_option("--on", *day, "Show the membership at the end of this day (default: now)")->type_name("DATE");
-  context.on_run(*show, [&context, day] { return show_membership(context, *day); });
 }
 
 }  // namespace kimberlite::cli

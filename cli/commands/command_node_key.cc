@@ -23,6 +23,7 @@
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/terminal/context.h"
+#include "cli/terminal/option_checks.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/values/encrypted_values.h"
@@ -233,9 +234,7 @@ void add_key_review_command(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("key")->add_subcommand(
       "review", "List all that a stolen key has signed or registered, and end what you do not recognize");
   const auto arguments = std::make_shared<KeyReviewArguments>();
-  command->add_option("--as", arguments->party, "Code of the participant whose key was stolen")
-      ->type_name("CODE")
-      ->required();
+  add_party_option(*command, arguments->party, "Code of the participant whose key was stolen");
   command
       ->add_option("--key", arguments->stolen_key,
                    "The stolen key of an office, administrator, delegate or trader, which --revoke-since also ends "
@@ -269,9 +268,7 @@ void add_viewing_key_command(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("key")->add_subcommand(
       "rotate-viewing", "Create, store and register your participant's first or next viewing key");
   const auto arguments = std::make_shared<ViewingKeyArguments>();
-  command->add_option("--as", arguments->party, "Your participant; its root key must be in the home folder")
-      ->type_name("CODE")
-      ->required();
+  add_party_option(*command, arguments->party, "Your participant; its root key must be in the home folder");
   command
       ->add_option("--node-config", arguments->node_configuration,
                    "Configuration file of your node, which then gets a copy of the key (default: "
@@ -294,10 +291,8 @@ void add_node_key_command(CLI::App& app, Context& context) {
       "replace", "Rotate a node's key: generate a new key, register it and replace the key file");
   const auto arguments = std::make_shared<NodeReplaceArguments>();
   command->add_option("FILE", arguments->file, "The node's key file, such as /etc/kimberlite/node.key")->required();
-  command
-      ->add_option("--as", arguments->party, "Participant that runs the node; its root key must be in the home folder")
-      ->type_name("CODE")
-      ->required();
+  add_party_option(*command, arguments->party,
+                   "Participant that runs the node; its root key must be in the home folder");
   command->add_flag("--yes,-y", arguments->yes,
                     "Do not prompt for confirmation, even if the change halts the network until the node restarts");
   command->footer(

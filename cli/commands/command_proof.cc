@@ -20,6 +20,7 @@
 #include "cli/proofs/verified_file.h"
 #include "cli/signing/certificate_records.h"
 #include "cli/terminal/context.h"
+#include "cli/terminal/option_checks.h"
 #include "cli/terminal/state_key.h"
 #include "cli/terminal/table.h"
 #include "cli/witness/fork_file.h"
@@ -291,15 +292,12 @@ void add_proof_commands(CLI::App& app, Context& context) {
     return (prove_options->custody ? prove_custody : prove)(context, *prove_options);
   });
   auto* verify_command = app.add_subcommand("verify", "Verify a proof or an evidence file, offline or against a log");
-  const auto verify_options = std::make_shared<VerifyOptions>();
+  auto* verify_options = context.run_with_arguments(*verify_command, verify);
   verify_command
       ->add_option("FILE", verify_options->file,
                    "File written by `kimberlite prove` or downloaded from the web console, or the evidence of a fork")
       ->required();
-  verify_command
-      ->add_option("--genesis", verify_options->log.genesis,
-                   "Genesis document to trust (default: genesis.json in the home folder)")
-      ->type_name("FILE");
+  add_genesis_option(*verify_command, verify_options->log.genesis);
   verify_command
       ->add_option("--fingerprint", verify_options->log.fingerprint,
                    "Fingerprint of the network to trust. The proof of a single record then needs --tiles")
@@ -314,7 +312,6 @@ void add_proof_commands(CLI::App& app, Context& context) {
       "other, and for the evidence of a fork.\nExit code 0 does not mean that the certificate is valid. With --json, a "
       "script must test that paper.headline is \"valid\". That describes the file's block, so use `kimberlite check` "
       "before you release goods.");
-  context.on_run(*verify_command, [&context, verify_options] { return verify(context, *verify_options); });
 }
 
 }  // namespace kimberlite::cli

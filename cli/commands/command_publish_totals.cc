@@ -2,7 +2,6 @@
 // values. It computes the draft itself, so it also works for a participant that has viewing keys but no node.
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
-#include <memory>
 #include <string>
 #include <utility>
 
@@ -14,6 +13,7 @@
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/table_queries.h"
 #include "cli/nodes/value_reader.h"
+#include "cli/terminal/option_checks.h"
 #include "cli/terminal/table.h"
 #include "node/guidance/totals/trade_draft.h"
 #include "node/ledger/state_key.h"
@@ -128,16 +128,13 @@ CommandResult publish_quarter(const Context& context, const PublishArguments& ar
 void add_publish_totals_command(CLI::App& app, Context& context) {
   auto* command = app.get_subcommand("stats")->add_subcommand(
       "publish", "Report a quarter's trade and prove its totals, on a network with confidential values");
-  const auto arguments = std::make_shared<PublishArguments>();
+  auto* arguments = context.run_with_arguments(*command, publish_quarter);
   command
       ->add_option("PERIOD,--period", arguments->period,
                    "A quarter that no longer accepts late entries, such as 2007Q1")
       ->required();
-  command
-      ->add_option("--as", arguments->party,
-                   "Your participant; its root key or a delegate's key must be in the home folder")
-      ->type_name("CODE")
-      ->required();
+  add_party_option(*command, arguments->party,
+                   "Your participant; its root key or a delegate's key must be in the home folder");
   command->add_flag("--disclose", arguments->discloses, "Publish a total even if it could reveal a single price");
   command->add_flag("--dry-run", arguments->dry_run, "Show the totals, but send nothing");
   command->add_flag("--yes,-y", arguments->yes, "Do not prompt for confirmation");
@@ -145,7 +142,6 @@ void add_publish_totals_command(CLI::App& app, Context& context) {
       "A total that could reveal a single price is held back, and is published later together with the following "
       "quarters. After a late correction, run the command again to restate the certificates and carats. "
       "If the command is interrupted, run it again.");
-  context.on_run(*command, [&context, arguments] { return publish_quarter(context, *arguments); });
 }
 
 }  // namespace kimberlite::cli

@@ -8,7 +8,6 @@
 #include <functional>
 #include <iterator>
 #include <map>
-#include <memory>
 #include <optional>
 #include <utility>
 
@@ -522,16 +521,15 @@ CommandResult show_envelope_outcome(const Context& context, const std::string& i
 
 void add_query_commands(CLI::App& app, Context& context) {
   auto* show_command = app.add_subcommand("show", "Show a certificate and its history, or any other ledger record");
-  const auto key = std::make_shared<std::string>();
+  auto* key = context.run_with_arguments(*show_command, show);
   show_command
       ->add_option("NUMBER", *key,
                    "Number of a certificate or technical certificate, id of a recorded certificate (such as "
                    "AO-0000123-IN) or of a correction, or the key of another record, such as participant/BW")
       ->required();
-  context.on_run(*show_command, [&context, key] { return show(context, *key); });
 
   auto* list_command = app.add_subcommand("list", "List certificates or other ledger records");
-  const auto options = std::make_shared<ListOptions>();
+  auto* options = context.run_with_arguments(*list_command, list);
   const auto capitals = [](const std::string& code) { return absl::AsciiStrToUpper(code); };
   std::vector<std::string> names;
   for (const RecordList& known : record_lists()) names.emplace_back(known.plural);
@@ -550,13 +548,11 @@ void add_query_commands(CLI::App& app, Context& context) {
   list_command->add_option("--limit", options->limit, "Maximum number of records to list (default: all)")
       ->check([](const std::string& text) { return check_whole_number(text, 1); })
       ->type_name("N");
-  context.on_run(*list_command, [&context, options] { return list(context, *options); });
 
   auto* tx =
       app.add_subcommand("tx", "Show whether a submitted envelope (transaction) is accepted, refused or pending");
-  const auto id = std::make_shared<std::string>();
+  auto* id = context.run_with_arguments(*tx, show_envelope_outcome);
   tx->add_option("ID", *id, "Envelope id (64 hexadecimal digits)")->required();
-  context.on_run(*tx, [&context, id] { return show_envelope_outcome(context, *id); });
 }
 
 }  // namespace kimberlite::cli

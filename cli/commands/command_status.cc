@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <future>
 #include <map>
-#include <memory>
 #include <optional>
 #include <ostream>
 #include <string>

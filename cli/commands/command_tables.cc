@@ -26,6 +26,7 @@
 #include "cli/signing/certificate_records.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/display_names.h"
+#include "cli/terminal/option_checks.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/options.pb.h"
 #include "node/facts/verdicts/certificate_ids.h"
@@ -523,10 +524,7 @@ void add_options(CLI::App& command, TableOptions& options) {
       ->check(CLI::Range(std::size_t{1}, tables::kRowsMax));
   command.add_option("--offset", options.offset, "Number of rows to skip");
   command.add_flag("--csv", options.csv, "Print the result as CSV");
-  command
-      .add_option("--tables", options.file,
-                  "Read from a database written by `kimberlite audit --sqlite` instead of querying a node")
-      ->check(CLI::ExistingFile);
+  add_tables_option(command, options.file);
 }
 
 }  // namespace

@@ -10,7 +10,6 @@
 #include <filesystem>
 #include <limits>
 #include <map>
-#include <memory>
 #include <set>
 #include <string>
 #include <vector>
@@ -24,6 +23,7 @@
 #include "cli/proofs/comparison_summary.h"
 #include "cli/signing/certificate_records.h"
 #include "cli/terminal/context.h"
+#include "cli/terminal/option_checks.h"
 #include "cli/terminal/state_key.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/corrections.pb.h"
@@ -405,7 +405,7 @@ CommandResult check_values(const Context& context, const ValueCheckArguments& ar
 void add_values_export(CLI::App& values, Context& context) {
   auto* command =
       values.add_subcommand("export", "Write a file that reveals and proves the values of chosen certificates");
-  const auto arguments = std::make_shared<ValueExportArguments>();
+  auto* arguments = context.run_with_arguments(*command, export_values);
   command->add_option("NUMBER", arguments->numbers, "Certificate numbers, or ids of recorded certificates");
   command->add_option("--partner", arguments->partner, "Export your certificates with this participant")
       ->type_name("CODE");
@@ -422,21 +422,16 @@ void add_values_export(CLI::App& values, Context& context) {
   command->footer(
       "The file includes corrected and withdrawn values, and reveals no viewing key. Anyone who has it can read the "
       "values. The exit code is 5 if your keys do not open all of them.");
-  context.on_run(*command, [&context, arguments] { return export_values(context, *arguments); });
 }
 
 void add_values_check(CLI::App& values, Context& context) {
   auto* command = values.add_subcommand("check", "Verify an export offline, and print its values");
-  const auto arguments = std::make_shared<ValueCheckArguments>();
+  auto* arguments = context.run_with_arguments(*command, check_values);
   command->add_option("FILE", arguments->file, "File written by `kimberlite values export`")->required();
-  command
-      ->add_option("--genesis", arguments->genesis,
-                   "Genesis document to trust (default: genesis.json in the home folder)")
-      ->type_name("FILE");
+  add_genesis_option(*command, arguments->genesis);
   command->add_flag("--csv", arguments->csv, "Print the values as CSV");
   command->footer(
       "The exit code is 4 if the file is damaged, a proof is invalid, or a seed does not match the ledger.");
-  context.on_run(*command, [&context, arguments] { return check_values(context, *arguments); });
 }
 
 }  // namespace

@@ -135,7 +135,7 @@ CommandResult watch(const Context& context, const WatchOptions& options) {
 
 void add_watch_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("watch", "Print new log entries as they become final");
-  const auto options = std::make_shared<WatchOptions>();
+  auto* options = context.run_with_arguments(*command, watch);
   command->add_option("--from", options->from, "Index of the first log entry to print (default: the next new entry)")
       ->check([](const std::string& text) { return check_whole_number(text, 0); })
       ->type_name("INDEX");
@@ -151,7 +151,6 @@ void add_watch_command(CLI::App& app, Context& context) {
   command->footer(
       "If the node goes offline, the command continues with the next node that responds. To resume later, set --from "
       "to the last printed index plus 1.");
-  context.on_run(*command, [&context, options] { return watch(context, *options); });
 }
 
 }  // namespace kimberlite::cli

@@ -18,7 +18,6 @@
 #include <cstdlib>
 #include <filesystem>
 #include <map>
-#include <memory>
 #include <optional>
 #include <string>
 #include <thread>
@@ -243,7 +242,7 @@ void exit_on_signal(int /*signal*/) {
   std::_Exit(static_cast<int>(kCode));
 }
 
-ExitCode run_monitor(const Context& context, const MonitorOptions& options) {
+CommandResult run_monitor(const Context& context, const MonitorOptions& options) {
   // The state folder is valid at every moment, so nothing has to be finished first.
   const auto handler = options.once ? &exit_on_signal<ExitCode::kPartlyDone> : &exit_on_signal<ExitCode::kOk>;
   const absl::Cleanup restore = [interrupt = std::signal(SIGINT, handler), terminate = std::signal(SIGTERM, handler)] {
@@ -271,7 +270,7 @@ void add_seconds_option(CLI::App& command, const char* name, double& seconds, do
 
 void add_monitor_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("monitor", "Follow the log on several nodes, and alert on a fork or a frozen log");
-  const auto options = std::make_shared<MonitorOptions>();
+  auto* options = context.run_with_arguments(*command, run_monitor);
   command->add_option("--state", options->state, "Folder in which the monitor remembers the log and its alerts")
       ->required()
       ->type_name("DIR");
@@ -280,10 +279,7 @@ void add_monitor_command(CLI::App& app, Context& context) {
                    "Node or mirror to follow: http://HOST:PORT or a folder. Repeat it for each one (default: all "
                    "configured nodes)")
       ->type_name("URL|DIR");
-  auto* genesis = command
-                      ->add_option("--genesis", options->trusted.genesis,
-                                   "Genesis document to trust (default: genesis.json in the home folder)")
-                      ->type_name("FILE");
+  auto* genesis = add_genesis_option(*command, options->trusted.genesis);
   command
       ->add_option("--fingerprint", options->trusted.fingerprint,
                    "Fetch the genesis document with the log, and trust it only if it has this fingerprint (chain id)")
@@ -306,7 +302,6 @@ void add_monitor_command(CLI::App& app, Context& context) {
       "also audits each new block. It prints one line when an alert begins, and one when it ends.\nWith --once, the "
       "exit code is the first that applies: 4 for a fork, a failed audit, a disaster recovery or a source with invalid "
       "data, 8 for a frozen log, 3 if no source could be compared, and 5 for any other alert.");
-  context.on_run(*command, [&context, options] { return run_monitor(context, *options); });
 }
 
 }  // namespace kimberlite::cli

@@ -5,6 +5,7 @@
 #include <expected>
 #include <functional>
 #include <initializer_list>
+#include <memory>
 #include <optional>
 #include <ostream>
 #include <string>
@@ -64,6 +65,13 @@ struct Context {
 
   /// Makes `chosen` the action if the command line selects `command`. run() reports the error that it returns.
   void on_run(CLI::App& command, std::function<CommandResult()> chosen);
+  /// Like on_run(). Returns the arguments that `run` will get, for the options to fill. `command` owns them.
+  template <typename Arguments>
+  Arguments* run_with_arguments(CLI::App& command, CommandResult (*run)(const Context&, const Arguments&)) {
+    const auto arguments = std::make_shared<Arguments>();
+    on_run(command, [this, run, arguments] { return run(*this, *arguments); });
+    return arguments.get();
+  }
   /// With --json, prints the result of a command that only writes `file`.
   void print_saved(const std::string& file) const;
   /// Prints `json` as one line with --json, and otherwise `text`.

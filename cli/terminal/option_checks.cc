@@ -26,6 +26,22 @@ std::string check_nonempty_utf8(const std::string& text) {
 
 }  // namespace
 
+CLI::Option* add_genesis_option(CLI::App& command, std::string& file) {
+  return command.add_option("--genesis", file, "Genesis document to trust (default: genesis.json in the home folder)")
+      ->type_name("FILE");
+}
+
+void add_tables_option(CLI::App& command, std::string& file) {
+  command
+      .add_option("--tables", file,
+                  "Read from a database written by `kimberlite audit --sqlite` instead of querying a node")
+      ->check(CLI::ExistingFile);
+}
+
+void add_party_option(CLI::App& command, std::string& party, const std::string& help) {
+  command.add_option("--as", party, help)->type_name("CODE")->required();
+}
+
 void check_all_values(CLI::App& app) {
   for (CLI::Option* option : app.get_options()) option->check(check_nonempty_utf8);
   for (CLI::App* command : app.get_subcommands({})) check_all_values(*command);

@@ -1,4 +1,4 @@
-// Validators for the values of command-line options. Thread-safe: pure.
+// The options that several commands have, and validators for the values of options. Thread-safe for different commands.
 #pragma once
 
 #include <cstdint>
@@ -6,9 +6,17 @@
 
 namespace CLI {
 class App;
-}
+class Option;
+}  // namespace CLI
 
 namespace kimberlite::cli {
+
+/// Adds --genesis.
+CLI::Option* add_genesis_option(CLI::App& command, std::string& file);
+/// Adds --tables.
+void add_tables_option(CLI::App& command, std::string& file);
+/// Adds a required --as.
+void add_party_option(CLI::App& command, std::string& party, const std::string& help);
 
 /// Makes every option of every command reject values that are empty or not UTF-8. Otherwise an unset shell variable
 /// would be treated as an omitted option.
