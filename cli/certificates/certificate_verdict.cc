@@ -8,10 +8,15 @@
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
-namespace {
 
-void print_titled_verdict(std::ostream& out, const facts::CertificateAssessment& assessment, std::string_view title) {
+void print_verdict(std::ostream& out, const facts::CertificateAssessment& assessment, std::string_view qualifier) {
   const v1::VerdictOption& words = facts::verdict_texts(assessment.headline());
+  std::string title = words.title();
+  if (!qualifier.empty() && assessment.verdict == v1::PAPER_VERDICT_VALID) {
+    title = "VALID " + std::string(qualifier);
+    if (assessment.headline() == v1::PAPER_VERDICT_CONCERNS) title += ", BUT WITH CONCERNS";
+    if (assessment.headline() == v1::PAPER_VERDICT_PARTLY_CHECKED) title += ", BUT NOT FULLY CHECKED";
+  }
   out << title << ": " << facts::fill_placeholders(assessment.text, assessment) << ' '
       << facts::fill_placeholders(words.order(), assessment) << '\n';
   if (assessment.revision > 1 || assessment.of_revision == v1::PAPER_VERDICT_ALTERED)
@@ -28,8 +33,6 @@ void print_titled_verdict(std::ostream& out, const facts::CertificateAssessment&
         << assessment.receipt << '\n';
 }
 
-}  // namespace
-
 std::string describe_issuer_contact(const facts::CertificateAssessment& assessment) {
   if (!assessment.issuer_contact) return "";
   return "Issuing authority: " + printable(facts::describe_contact(*assessment.issuer_contact));
@@ -37,19 +40,6 @@ std::string describe_issuer_contact(const facts::CertificateAssessment& assessme
 
 void print_concerns(std::ostream& out, const facts::Concerns& concerns) {
   for (const std::string& line : facts::concern_lines(concerns)) out << printable(line) << '\n';
-}
-
-void print_verdict(std::ostream& out, const facts::CertificateAssessment& assessment) {
-  print_titled_verdict(out, assessment, facts::verdict_texts(assessment.headline()).title());
-}
-
-void print_qualified_verdict(std::ostream& out, const facts::CertificateAssessment& assessment,
-                             std::string_view qualifier) {
-  if (assessment.verdict != v1::PAPER_VERDICT_VALID) return print_verdict(out, assessment);
-  std::string title = "VALID " + std::string(qualifier);
-  if (assessment.headline() == v1::PAPER_VERDICT_CONCERNS) title += ", BUT WITH CONCERNS";
-  if (assessment.headline() == v1::PAPER_VERDICT_PARTLY_CHECKED) title += ", BUT NOT FULLY CHECKED";
-  print_titled_verdict(out, assessment, title);
 }
 
 boost::json::object to_json(const facts::CertificateAssessment& assessment) {

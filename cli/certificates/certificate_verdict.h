@@ -18,11 +18,9 @@ void print_concerns(std::ostream& out, const facts::Concerns& concerns);
 
 /// Prints one line with the headline, its explanation and the instruction for the officer, then the concerns and the
 /// published contacts. For a confirmed import, two more lines address the holder of a receipt.
-void print_verdict(std::ostream& out, const facts::CertificateAssessment& assessment);
-/// Prints the same for a file that may be forged or outdated. A valid certificate is not called genuine, but "VALID"
-/// followed by `qualifier`.
-void print_qualified_verdict(std::ostream& out, const facts::CertificateAssessment& assessment,
-                             std::string_view qualifier);
+/// Give a `qualifier` for a file that may be forged or outdated. A valid certificate is then not called genuine, but
+/// "VALID" followed by the qualifier.
+void print_verdict(std::ostream& out, const facts::CertificateAssessment& assessment, std::string_view qualifier = "");
 
 /// Returns an object with the keys "verdict", "headline", "title", "text", "order", "concerns" and "unchecked", with
 /// the same values as /v1/check. The keys "issuer" and "call" hold the contacts, if they are published. An amended

@@ -286,17 +286,13 @@ CommandResult mirror(const Context& context, const AuditOptions& options) {
     context.err << "warning: replaced " << format_count(report->repaired) << " damaged "
                 << (report->repaired == 1 ? "tile" : "tiles") << " in " << options.out
                 << ". Check the disk, and whether another program writes to that folder.\n";
-  if (context.options.json) {
-    context.out << json::object{{"folder", options.out}, {"leaves", report->size.value}, {"fetched", report->fetched},
-                                {"kept", report->kept},  {"removed", report->removed},   {"repaired", report->repaired}}
-                << '\n';
-  } else {
-    context.out << "Mirrored " << format_count(report->size.value) << " log entries in " << options.out << ": "
-                << format_count(report->fetched) << " tiles downloaded, " << format_count(report->kept)
-                << " already present, " << format_count(report->removed)
-                << " obsolete tiles removed.\nNext: verify the copy with `kimberlite audit --tiles " << options.out
-                << "`.\n";
-  }
+  const json::object counts{{"folder", options.out}, {"leaves", report->size.value}, {"fetched", report->fetched},
+                            {"kept", report->kept},  {"removed", report->removed},   {"repaired", report->repaired}};
+  context.print(counts, "Mirrored " + format_count(report->size.value) + " log entries in " + options.out + ": " +
+                            format_count(report->fetched) + " tiles downloaded, " + format_count(report->kept) +
+                            " already present, " + format_count(report->removed) +
+                            " obsolete tiles removed.\nNext: verify the copy with `kimberlite audit --tiles " +
+                            options.out + "`.\n");
   return ExitCode::kOk;
 }
 

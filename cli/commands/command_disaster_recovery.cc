@@ -116,10 +116,7 @@ CommandResult review_and_sign_recovery(const Context& context, const RecoveryArg
     plan = check_recovery_proposal(genesis, proposal);
     TRY(plan);
   }
-  if (context.options.json)
-    context.out << proposal_to_json(proposal, *plan, bounds) << '\n';
-  else
-    context.out << '\n' << closing_line(options, *plan) << '\n';
+  context.print(proposal_to_json(proposal, *plan, bounds), '\n' + closing_line(options, *plan) + '\n');
   return ExitCode::kOk;
 }
 

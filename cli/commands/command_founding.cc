@@ -252,17 +252,14 @@ CommandResult make_offer(const Context& context, OfferArguments arguments) {
   const std::string file = arguments.out.empty() ? arguments.code + ".offer" : arguments.out;
   TRY(write_offer(context, arguments, file));
   warn_about_recovery_key(context, arguments.code);
-  if (context.options.json) {
-    context.out << json::object{{"file", file}} << '\n';
-    return ExitCode::kOk;
-  }
-  context.out << "Wrote " << file
-              << ". It contains your public keys, node address and opening stock, signed with the root key of "
-              << arguments.code << ".\nYour secret keys are in " << context.options.home << "/keys/" << arguments.code
-              << ". Do not share them.\nIf the network has confidential values, your node also needs "
-              << home_viewing_key_file(context.options.home, arguments.code, kFirstViewingKeySerial).string()
-              << ". Back it up.\nNext: send the offer to the person who collects the offers. Keep a copy, so "
-                 "that you can check the genesis document\nwith `kimberlite network check`.\n";
+  context.print(json::object{{"file", file}},
+                "Wrote " + file +
+                    ". It contains your public keys, node address and opening stock, signed with the root key of " +
+                    arguments.code + ".\nYour secret keys are in " + context.options.home + "/keys/" + arguments.code +
+                    ". Do not share them.\nIf the network has confidential values, your node also needs " +
+                    home_viewing_key_file(context.options.home, arguments.code, kFirstViewingKeySerial).string() +
+                    ". Back it up.\nNext: send the offer to the person who collects the offers. Keep a copy, so "
+                    "that you can check the genesis document\nwith `kimberlite network check`.\n");
   return ExitCode::kOk;
 }
 

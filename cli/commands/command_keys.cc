@@ -1,5 +1,7 @@
 // The commands `keys new`, `token`, `protect`, `unprotect`, `show` and `prove`, which work on local key files, and
 // `whoami`. They never transmit a secret key and never overwrite one key with another.
+#include <absl/strings/str_cat.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
@@ -7,7 +9,6 @@
 #include <filesystem>
 #include <memory>
 #include <optional>
-#include <string_view>
 
 #include "cli/commands/commands.h"
 #include "cli/event/key_review.h"
@@ -33,7 +34,7 @@ namespace {
 namespace json = boost::json;
 
 /// Printed after a key is protected with a passphrase.
-constexpr std::string_view kLostPassphraseWarning =
+constexpr const char* kLostPassphraseWarning =
     "Keep the passphrase safe. If you forget it, the key cannot be recovered.\n";
 
 /// Fails if `file` is a node key. A node starts unattended, so its key cannot have a passphrase.
@@ -41,6 +42,14 @@ Result<void> check_not_node_key(const std::string& file) {
   if (std::filesystem::path(file).filename() != "node.key") return {};
   return fail(Reason::BAD_REQUEST, file, "a node key cannot have a passphrase, because the node must start unattended",
               "To encrypt the key with systemd instead, see manual/operations/keys.md.");
+}
+
+json::object key_file_to_json(const std::string& file, const PublicKey& key) {
+  return {{"file", file}, {"public_key", key.hex()}, {"digest", sha256(key.view()).hex()}};
+}
+
+std::string public_key_lines(const PublicKey& key) {
+  return absl::StrCat("public key ", key.hex(), "\nkey digest ", sha256(key.view()).hex(), "\n");
 }
 
 CommandResult make_key(const Context& context, const std::string& file, bool with_passphrase) {
@@ -52,30 +61,21 @@ CommandResult make_key(const Context& context, const std::string& file, bool wit
   }
   const SecretKey key = SecretKey::generate();
   TRY(save_new_key(file, key, passphrase ? &*passphrase : nullptr));
-  if (context.options.json) {
-    context.out << json::object{{"file", file},
-                                {"public_key", key.public_key().hex()},
-                                {"digest", sha256(key.public_key().view()).hex()}}
-                << '\n';
-  } else {
-    context.out << "Created " << file
-                << " (mode 0600). Keep a backup in a safe place. A node key needs no backup, because you replace it if "
-                   "it is lost.\npublic key "
-                << key.public_key().hex() << "\nkey digest " << sha256(key.public_key().view()).hex() << '\n'
-                << (passphrase ? kLostPassphraseWarning : "");
-  }
+  context.print(key_file_to_json(file, key.public_key()),
+                absl::StrCat("Created ", file,
+                             " (mode 0600). Keep a backup in a safe place. A node key needs no backup, because you "
+                             "replace it if it is lost.\n",
+                             public_key_lines(key.public_key()), passphrase ? kLostPassphraseWarning : ""));
   return ExitCode::kOk;
 }
 
 CommandResult make_viewing_key(const Context& context, const std::string& file) {
   const ViewingKey key = ViewingKey::generate();
   TRY(save_viewing_key(file, key));
-  if (context.options.json)
-    context.out << json::object{{"file", file}, {"public_key", to_hex(key.public_key())}, {"viewing", true}} << '\n';
-  else
-    context.out << "Created the viewing key " << file << " (mode 0600). Keep a backup in a safe place.\npublic key "
-                << to_hex(key.public_key())
-                << "\nNext: copy it to your node's viewing-keys/, and register it with `kimberlite key viewing`.\n";
+  context.print({{"file", file}, {"public_key", to_hex(key.public_key())}, {"viewing", true}},
+                "Created the viewing key " + file + " (mode 0600). Keep a backup in a safe place.\npublic key " +
+                    to_hex(key.public_key()) +
+                    "\nNext: copy it to your node's viewing-keys/, and register it with `kimberlite key viewing`.\n");
   return ExitCode::kOk;
 }
 
@@ -91,16 +91,11 @@ CommandResult make_token_key_file(const Context& context, const std::string& fil
     context.err << "warning: no PIN was available, so the key has not made a trial signature. Before you register it, "
                    "run `kimberlite keys show --unlock "
                 << file << "`.\n";
-  if (context.options.json)
-    context.out << json::object{{"file", file},
-                                {"public_key", key.hex()},
-                                {"digest", sha256(key.view()).hex()},
-                                {"trial_signature", tested.has_signed}}
-                << '\n';
-  else
-    context.out << "Created " << file << ", which refers to the key on the hardware token.\n"
-                << (tested.has_signed ? "The key made a valid trial signature.\n" : "") << "public key " << key.hex()
-                << "\nkey digest " << sha256(key.view()).hex() << '\n';
+  json::object result = key_file_to_json(file, key);
+  result["trial_signature"] = tested.has_signed;
+  context.print(result, "Created " + file + ", which refers to the key on the hardware token.\n" +
+                            (tested.has_signed ? "The key made a valid trial signature.\n" : "") +
+                            public_key_lines(key));
   return ExitCode::kOk;
 }
 
@@ -121,15 +116,10 @@ CommandResult change_passphrase(const Context& context, const std::string& file,
     passphrase.emplace(std::move(chosen));
   }
   TRY(rewrite_key(file, key, passphrase ? &*passphrase : nullptr));
-  if (context.options.json) {
-    context.out << json::object{{"file", file}, {"public_key", key.public_key().hex()}, {"passphrase", protect}}
-                << '\n';
-  } else if (protect) {
-    context.out << "Set a new passphrase on " << file << ".\n"
-                << kLostPassphraseWarning << "Existing copies of the file are not protected by the new passphrase.\n";
-  } else {
-    context.out << "Removed the passphrase from " << file << ". Anyone who can read the file can use the key.\n";
-  }
+  context.print({{"file", file}, {"public_key", key.public_key().hex()}, {"passphrase", protect}},
+                protect ? "Set a new passphrase on " + file + ".\n" + kLostPassphraseWarning +
+                              "Existing copies of the file are not protected by the new passphrase.\n"
+                        : "Removed the passphrase from " + file + ". Anyone who can read the file can use the key.\n");
   return ExitCode::kOk;
 }
 
@@ -175,7 +165,7 @@ CommandResult show_keys(const Context& context, std::vector<std::string> files, 
     TRY_ASSIGN(const auto key,
                unlock ? public_key_by_signing(context, file) : public_key_for_display(file, context.err));
     table.add({file, key.hex(), sha256(key.view()).hex()});
-    list.push_back(json::object{{"file", file}, {"public_key", key.hex()}, {"digest", sha256(key.view()).hex()}});
+    list.push_back(key_file_to_json(file, key));
   }
   if (context.options.json)
     context.out << list << '\n';
@@ -217,11 +207,9 @@ CommandResult prove_key(const Context& context, const KeyProofArguments& argumen
   TRY_ASSIGN(const auto key, load_key(arguments.file, context.err));
   const std::string public_key = key.public_key().hex();
   const std::string proof = to_hex(key.sign_tagged(kKeyClaimTag, claim).view());
-  if (context.options.json) {
-    context.out << json::object{{"file", arguments.file}, {"public_key", public_key}, {"proof", proof}} << '\n';
-    return ExitCode::kOk;
-  }
-  context.out << proof << '\n' << std::flush;
+  context.print({{"file", arguments.file}, {"public_key", public_key}, {"proof", proof}}, proof + '\n');
+  if (context.options.json) return ExitCode::kOk;
+  context.out.flush();
   context.err << "Next: send this proof and the public key " << public_key
               << " to the person who registers the key, who adds the option "
               << (arguments.admission ? "--proof KEY:PROOF" : "--proof PROOF") << ". Neither is secret.\n";

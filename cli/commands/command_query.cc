@@ -481,10 +481,12 @@ CommandResult show_envelope_outcome(const Context& context, const std::string& i
                 "Specify the 64 hexadecimal digits that were printed when the event was submitted.");
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   TRY_ASSIGN(const auto response, find_envelope(config, context.timeout_ms(), *id));
-  const std::map<int, std::string> words{
-      {v1::OUTCOME_FINAL, "accepted"}, {v1::OUTCOME_REFUSED, "refused"}, {v1::OUTCOME_PENDING, "pending"}};
-  const auto word = words.find(response.outcome());
-  const std::string outcome = word == words.end() ? "unknown" : word->second;
+  const std::map<int, std::pair<std::string, ExitCode>> outcomes{
+      {v1::OUTCOME_FINAL, {"accepted", ExitCode::kOk}},
+      {v1::OUTCOME_REFUSED, {"refused", ExitCode::kRefused}},
+      {v1::OUTCOME_PENDING, {"pending", ExitCode::kUnreachable}}};
+  const auto known = outcomes.find(response.outcome());
+  const std::string outcome = known == outcomes.end() ? "unknown" : known->second.first;
   const auto& refusal = response.refusal();
   if (context.options.json) {
     context.out << json::object{{"envelope_id", id->hex()},    {"outcome", outcome},
@@ -505,16 +507,7 @@ CommandResult show_envelope_outcome(const Context& context, const std::string& i
     fields.add("message", refusal.message());
     fields.print(context.out);
   }
-  switch (response.outcome()) {
-    case v1::OUTCOME_FINAL:
-      return ExitCode::kOk;
-    case v1::OUTCOME_REFUSED:
-      return ExitCode::kRefused;
-    case v1::OUTCOME_PENDING:
-      return ExitCode::kUnreachable;
-    default:
-      return ExitCode::kNotFound;
-  }
+  return known == outcomes.end() ? ExitCode::kNotFound : known->second.second;
 }
 
 }  // namespace

@@ -250,17 +250,13 @@ CommandResult export_values(const Context& context, const ValueExportArguments& 
   TRY_ASSIGN(const auto collected, collect_values(context, arguments));
   TRY(write_value_export(arguments.out, collected));
   const std::set<std::string>& incomplete = collected.incomplete;
-  if (context.options.json)
-    context.out << json::object{{"file", arguments.out},
-                                {"certificates", collected.numbers.size()},
-                                {"values", collected.seeds.size()},
-                                {"incomplete", json::array(incomplete.begin(), incomplete.end())}}
-                << '\n';
-  else
-    context.out << "Wrote " << counted_values(collected.seeds.size(), collected.numbers.size()) << " to "
-                << arguments.out
-                << " (mode 0600).\nThe file is not encrypted, so send it over a secure channel. Its recipient runs "
-                   "`kimberlite values check`.\n";
+  context.print({{"file", arguments.out},
+                 {"certificates", collected.numbers.size()},
+                 {"values", collected.seeds.size()},
+                 {"incomplete", json::array(incomplete.begin(), incomplete.end())}},
+                "Wrote " + counted_values(collected.seeds.size(), collected.numbers.size()) + " to " + arguments.out +
+                    " (mode 0600).\nThe file is not encrypted, so send it over a secure channel. Its recipient runs "
+                    "`kimberlite values check`.\n");
   if (std::filesystem::path(arguments.out).extension() != kValueExportExtension)
     context.err << "warning: in a folder of viewing keys, an export is used only if its name ends in "
                 << kValueExportExtension << ".\n";
@@ -366,11 +362,7 @@ CommandResult check_values(const Context& context, const ValueCheckArguments& ar
     Error error = certificates.error();
     if (content) error.field = absl::StrCat(arguments.file, " (field ", error.field, ")");
     if (!error.message.has_own_remedy()) error.message.add_remedy("Do not trust this export. Ask for a new one.");
-    if (context.options.json)
-      context.out << json::object{{"verified", false},
-                                  {"reason", reason_name(error.reason)},
-                                  {"message", error.message.text()}}
-                  << '\n';
+    context.print({{"verified", false}, {"reason", reason_name(error.reason)}, {"message", error.message.text()}}, "");
     return context.report(error, ExitCode::kVerificationFailed);
   }
   const json::array rows = exported_rows(*certificates);

@@ -112,8 +112,7 @@ void print_compared_verdict(std::ostream& out, const LogComparison& comparison, 
   drop_facts_examined_by_node(comparison, proven.concerns);
   const bool is_overruled = comparison.check && comparison.check->overrules(proven);
   if (comparison.check) comparison.check->print(out, ChainConcerns::of_one(proven.concerns), is_overruled);
-  if (!is_overruled)
-    return qualifier.empty() ? print_verdict(out, proven) : print_qualified_verdict(out, proven, qualifier);
+  if (!is_overruled) return print_verdict(out, proven, qualifier);
   print_concerns(out, proven.concerns);
   if (!proven.concerns.unexamined.empty()) out << facts::describe_unexamined(proven.concerns) << '\n';
 }

@@ -54,18 +54,14 @@ void Context::print_table(const boost::json::array& rows,
   table.print(out);
 }
 
-ExitCode Context::report(const Error& error) const {
-  return report(error, exit_code_of(error.reason));
-}
-
-ExitCode Context::report(const Error& error, ExitCode code) const {
+ExitCode Context::report(const Error& error, std::optional<ExitCode> code) const {
   if (!first_error) first_error = error;
   // A configuration error may list one problem per line. Other messages can quote untrusted text, so escape their
   // newlines.
   const bool lines = error.reason == Reason::BAD_CONFIGURATION;
   err << coloured("error:", Colour::kBad, err) << ' '
       << (lines ? printable_lines(error.to_string()) : printable(shortened_error(error.to_string()))) << '\n';
-  return code;
+  return code.value_or(exit_code_of(error.reason));
 }
 
 }  // namespace kimberlite::cli

@@ -82,10 +82,8 @@ struct Context {
                    std::initializer_list<std::pair<const char*, const char*>> columns) const;
   /// Returns the timeout for one request to a node.
   [[nodiscard]] std::int64_t timeout_ms() const { return options.timeout_s * 1000; }
-  /// Prints "error: REASON field: message. remedy" to `err`, and returns the exit code for the error's reason.
-  ExitCode report(const Error& error) const;
-  /// Prints the error and returns `code`.
-  ExitCode report(const Error& error, ExitCode code) const;
+  /// Prints "error: REASON field: message. remedy" to `err`, and returns `code` or else that of the error's reason.
+  ExitCode report(const Error& error, std::optional<ExitCode> code = std::nullopt) const;
 };
 
 }  // namespace kimberlite::cli
