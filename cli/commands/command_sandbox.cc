@@ -60,51 +60,34 @@ struct SandboxOptions {
   bool released_default = false;  ///< A new network gets kDefaultRulesVersion, and `rules` is unused.
 };
 
-/// Fails if the existing sandbox in `home` was not created under `rules`.
-Result<void> check_sandbox_rules(const GlobalOptions& home, std::uint32_t rules) {
-  TRY_ASSIGN(const auto document, load_home_genesis(home));
-  const std::uint32_t existing = starting_rules_version(*document.genesis);
-  if (existing == rules) return {};
-  return fail(Reason::BAD_REQUEST, "--rules",
-              "the sandbox in " + home.home + " was created under rules version " + std::to_string(existing),
-              "Omit --rules to resume it, or choose another folder with --out.");
-}
-
-/// Fails if the existing sandbox in `home` was created without --unconnected.
-Result<void> check_sandbox_lists_unconnected(const GlobalOptions& home) {
-  TRY_ASSIGN(const auto document, load_home_genesis(home));
-  if (std::ranges::any_of(document.genesis->participants(), &v1::GenesisParticipant::unconnected)) return {};
-  return fail(Reason::BAD_REQUEST, "--unconnected",
-              "the sandbox in " + home.home + " was created without unconnected participants",
-              "Omit --unconnected to resume it, or choose another folder with --out.");
-}
-
-/// Fails if the existing sandbox in `home` has plaintext values.
-Result<void> check_sandbox_is_confidential(const GlobalOptions& home) {
-  TRY_ASSIGN(const auto document, load_home_genesis(home));
-  if (has_confidential_values(*document.genesis)) return {};
-  return fail(Reason::BAD_REQUEST, "--confidential",
-              "the sandbox in " + home.home + " was created with plaintext values",
-              "Omit --confidential to resume it, or choose another folder with --out.");
-}
-
-/// Fails if the existing sandbox in `home` was created with another base port. It cannot move, because the nodes' peer
-/// addresses are part of the genesis document.
-Result<void> check_sandbox_base_port(const GlobalOptions& home, std::uint16_t base_port) {
-  TRY_ASSIGN(const auto document, load_home_genesis(home));
-  const auto& participants = document.genesis->participants();
-  const auto first = std::ranges::find_if(participants, [](const auto& one) { return !one.node_address().empty(); });
-  if (first == participants.end()) return {};
-  const std::string existing = first->node_address().substr(first->node_address().rfind(':') + 1);
-  if (existing == std::to_string(base_port)) return {};
-  return fail(Reason::BAD_REQUEST, "--base-port",
-              "the sandbox in " + home.home + " was created with base port " + existing + ", and keeps its ports",
-              "Omit --base-port to resume it, or choose another folder with --out.");
-}
-
 bool sandbox_has_sample(const std::filesystem::path& folder) {
   std::error_code status;
   return std::filesystem::exists(sample_folder(folder), status);
+}
+
+/// Fails if the existing sandbox in `folder` was created with other options.
+Result<void> check_sandbox_options(const std::filesystem::path& folder, const v1::Genesis& genesis,
+                                   const SandboxOptions& sandbox) {
+  const auto differs = [&](const std::string& option, const std::string& how) {
+    return fail(Reason::BAD_REQUEST, option, "the sandbox in " + folder.string() + " was created " + how,
+                "Omit " + option + " to resume it, or choose another folder with --out.");
+  };
+  if (sandbox.rules && *sandbox.rules != starting_rules_version(genesis))
+    return differs("--rules", "under rules version " + std::to_string(starting_rules_version(genesis)));
+  const auto& participants = genesis.participants();
+  const auto first = std::ranges::find_if(participants, [](const auto& one) { return !one.node_address().empty(); });
+  // A sandbox cannot move, because the nodes' peer addresses are part of the genesis document.
+  if (sandbox.base_port && first != participants.end()) {
+    const std::string port = first->node_address().substr(first->node_address().rfind(':') + 1);
+    if (port != std::to_string(*sandbox.base_port))
+      return differs("--base-port", "with base port " + port + ", and keeps its ports");
+  }
+  if (sandbox.unconnected && std::ranges::none_of(participants, &v1::GenesisParticipant::unconnected))
+    return differs("--unconnected", "without unconnected participants");
+  if (sandbox.confidential && !has_confidential_values(genesis))
+    return differs("--confidential", "with plaintext values");
+  if (sandbox.sample && !sandbox_has_sample(folder)) return differs("--sample", "without the sample");
+  return {};
 }
 
 Result<void> check_rules_allow_sample(std::uint32_t rules) {
@@ -121,14 +104,9 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const San
   if (std::filesystem::exists(folder / "genesis.json", status)) {
     GlobalOptions options;
     options.home = folder.string();
-    if (sandbox.rules) TRY(check_sandbox_rules(options, *sandbox.rules));
-    if (sandbox.base_port) TRY(check_sandbox_base_port(options, *sandbox.base_port));
-    if (sandbox.unconnected) TRY(check_sandbox_lists_unconnected(options));
-    if (sandbox.confidential) TRY(check_sandbox_is_confidential(options));
-    if (sandbox.sample && !sandbox_has_sample(folder))
-      return fail(Reason::BAD_REQUEST, "--sample", "the sandbox in " + options.home + " was created without the sample",
-                  "Omit --sample to resume it, or choose another folder with --out.");
-    return load_client_config(options, false);
+    TRY_ASSIGN(auto config, load_client_config(options, false));
+    TRY(check_sandbox_options(folder, *config.nodes.front().genesis->genesis, sandbox));
+    return config;
   }
   NetworkTemplate wanted = simple_network(kSandboxNodes, "wall");
   if (sandbox.unconnected || sandbox.sample) wanted.list = &newest_participant_list();
@@ -144,9 +122,7 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const San
 /// Waits until all nodes are ready and can answer table queries. Returns false if a stop signal arrives first.
 Result<bool> wait_ready(const std::filesystem::path& folder, const ClientConfig& config, NodeProcesses& processes,
                         const sigset_t& signals) {
-  GlobalOptions home;
-  home.home = folder.string();
-  TRY_ASSIGN(const auto document, load_home_genesis(home));
+  TRY_ASSIGN(const auto document, load_genesis(folder / "genesis.json"));
   const auto until = std::chrono::steady_clock::now() + kReadyMax;
   for (const NodeAddress& node : config.nodes) {
     for (HttpGet http(node.http, kReadyCheckTimeoutMs);;) {
