@@ -106,10 +106,9 @@ void collect_evidence(const Context& context, const NodeAddress& address, const 
                       CollectedEvidence& all) {
   NodeClient node(address, context.timeout_ms());
   const auto ours = call_and_record(address, {NodePort::kGrpc, context.timeout_ms()},
-                                    [&] { return node.check_network(genesis.chain_id); });
-  const auto pairs = ours ? node.evidence() : std::unexpected(ours.error());
-  const auto conflicts = pairs ? node.recovery_conflicts() : std::unexpected(pairs.error());
-  const auto chain = conflicts ? node.epochs() : std::unexpected(conflicts.error());
+                                    [&] { return node.checked_status(genesis.chain_id); });
+  const auto stored = ours ? node.evidence() : std::unexpected(ours.error());
+  const auto chain = stored ? node.epochs() : std::unexpected(stored.error());
   if (!chain) {
     ++all.unreachable;
     context.err << address.name << ' ' << describe_failure(chain.error().reason) << ": "
@@ -122,9 +121,9 @@ void collect_evidence(const Context& context, const NodeAddress& address, const 
                 << '\n';
   else if (walked->sets.size() > all.epochs.sets.size())
     all.epochs = *std::move(walked);
-  for (const auto& conflict : *conflicts)
+  for (const auto& conflict : stored->recovery_conflicts())
     all.conflicts.push_back(verify_conflict(conflict, address.name, genesis, *chain));
-  for (const auto& pair : *pairs) {
+  for (const auto& pair : stored->pairs()) {
     StoredEvidence& evidence = all.pairs[pair.SerializeAsString()];
     evidence.pair = pair;
     evidence.nodes.push_back(address.name);

@@ -256,12 +256,10 @@ CommandResult who_am_i(const Context& context) {
   json::array list;
   for (const std::string& file : home_key_files(context.options.home)) {
     TRY_ASSIGN(const auto key, public_key_for_display(file, context.err));
-    const std::string name = "key/" + key.hex();
-    const auto value = call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(name); });
-    TRY(value);
+    TRY_ASSIGN(const auto value, value_at_any_node(config, context.timeout_ms(), "key/" + key.hex()));
     v1::KeyRecord record;
     // Skip keys that the ledger does not list, such as recovery keys and keys of other networks.
-    if (!value->found() || !record.ParseFromString(value->value())) continue;
+    if (!value || !record.ParseFromString(*value)) continue;
     const auto may =
         call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return permissions_of_key(node, record); });
     TRY(may);

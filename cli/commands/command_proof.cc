@@ -11,6 +11,7 @@
 #include "cli/event/value_display.h"
 #include "cli/home/files.h"
 #include "cli/nodes/any_node.h"
+#include "cli/nodes/table_queries.h"
 #include "cli/nodes/unchecked_totals.h"
 #include "cli/proofs/comparison_summary.h"
 #include "cli/proofs/evidence_summary.h"
@@ -205,7 +206,9 @@ CommandResult prove_custody(const Context& context, const ProveOptions& options)
   else if (!is_holder_code(number) || parse_typed_id(number).suggestion.empty())  // The node decides on a short number.
     return fail(Reason::BAD_REQUEST, "NUMBER", "only a certificate has a chain of custody",
                 "Give its number, such as BW-0002601.");
-  TRY_ASSIGN(const auto bytes, fetch_evidence(context, number, !options.no_related));
+  const std::string target = "/v1/custody/" + number + (options.no_related ? "" : "?related=1");
+  TRY_ASSIGN(std::string downloaded, download_from_nodes(context, target));
+  const std::string bytes = evidence_without_outside_signatures(std::move(downloaded));
   const auto evidence = verify_evidence_file(bytes);
   const std::string id = evidence ? evidence->proven.key.substr(kProvenCertificate.size()) : number;
   if (!facts::may_name(number, id))

@@ -140,10 +140,9 @@ std::string unknown_certificate_advice(const Context& context, const ClientConfi
     return "Check the id. To see all records of its number, run `kimberlite show " +
            std::string(printed_number_of(number)) + "`.";
   const std::string incident = "incident/" + number;
-  const auto value =
-      call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(incident); });
+  const auto value = value_at_any_node(config, context.timeout_ms(), incident);
   if (!value) return "Check the certificate number.";
-  if (value->found())
+  if (value->has_value())
     return std::string(is_unconnected ? "This number" : "This certificate was never issued, and it") +
            " was REPORTED AS AN INCIDENT. See `kimberlite show " + incident + "`.";
   if (is_unconnected) return "If its goods have arrived, enter the printed certificate with `kimberlite record`.";
@@ -227,9 +226,8 @@ CommandResult show_record(const Context& context, const ClientConfig& config, co
                           const std::vector<v1::CertificateRecord>& records, ValueDisplay& values) {
   TRY_ASSIGN(const auto message, parse_state_value(key, value.value()));
   values.reveal(*message);
-  const auto behind = records_behind_motion(key, [&](const std::string& other) {
-    return call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.value(other); });
-  });
+  const auto behind = records_behind_motion(
+      key, [&](const std::string& other) { return value_at_any_node(config, context.timeout_ms(), other); });
   TRY(behind);
   const std::vector<std::string> notes = fetch_record_notes(context, config, key, value.value());
   const auto lot_concerns = fetch_lot_concerns(context, config, key);
@@ -332,12 +330,10 @@ bool is_wanted(const ListOptions& options, const json::object& record) {
 /// Fails with NOT_FOUND if no participant has this code. An empty list would wrongly suggest that nothing was traded.
 Result<void> check_participant(const Context& context, const ClientConfig& config, const std::string& code) {
   if (code.empty()) return {};
-  const std::string key = "participant/" + code;
-  TRY_ASSIGN(const auto value,
-             call_any_node(config, context.timeout_ms(), [&](NodeClient& node) { return node.state(key); }));
-  return value.found() ? Result<void>()
-                       : fail(Reason::NOT_FOUND, code, "no participant has this code",
-                              "Run `kimberlite list participants` to see all codes.");
+  TRY_ASSIGN(const auto value, value_at_any_node(config, context.timeout_ms(), "participant/" + code));
+  if (value) return {};
+  return fail(Reason::NOT_FOUND, code, "no participant has this code",
+              "Run `kimberlite list participants` to see all codes.");
 }
 
 /// Calls `each` for the certificates that match the filters. Finds them with a table query and fetches them one by one,
@@ -464,7 +460,7 @@ CommandResult list(const Context& context, const ListOptions& options) {
 Result<v1::GetEnvelopeResponse> find_envelope(const ClientConfig& config, std::int64_t timeout_ms, const Digest& id) {
   const auto find = [&](const NodeAddress& address) -> Result<v1::GetEnvelopeResponse> {
     NodeClient node(address, timeout_ms);
-    TRY(node.check_network(config.chain_id));
+    if (config.chain_id) TRY(node.checked_status(config.chain_id));
     return node.envelope(id);
   };
   const auto rank = [](const Result<v1::GetEnvelopeResponse>& response) {

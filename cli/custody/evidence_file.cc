@@ -2,22 +2,13 @@
 
 #include <absl/strings/str_join.h>
 
-#include <utility>
 #include <vector>
 
 #include "cli/home/home.h"
 #include "cli/network/genesis_review.h"
-#include "cli/nodes/table_queries.h"
 #include "proto/genesis/genesis_copy.h"
-#include "proto/state/outside_signatures.h"
 
 namespace kimberlite::cli {
-
-Result<std::string> fetch_evidence(const Context& context, const std::string& number, bool with_related) {
-  TRY_ASSIGN(std::string bytes,
-             download_from_nodes(context, "/v1/custody/" + number + (with_related ? "?related=1" : "")));
-  return evidence_without_outside_signatures(std::move(bytes));
-}
 
 Result<std::string> compare_network(const GenesisDocument& genesis, const TrustedNetwork& trusted) {
   const auto other_network = [&](const std::string& source, const std::string& advice) {

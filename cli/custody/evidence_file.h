@@ -1,17 +1,12 @@
-// Fetches an evidence file from a node, and checks that it is for the network that the user trusts. Thread-safe.
+// Checks that an evidence file is for the network that the user trusts. Thread-safe.
 #pragma once
 
 #include <string>
 #include <string_view>
 
-#include "cli/terminal/context.h"
 #include "proto/genesis/genesis.h"
 
 namespace kimberlite::cli {
-
-/// Returns the unverified evidence file for a certificate's id or printed number. `with_related` requests the records
-/// in which a verifier looks for concerns. It has no outside signatures. Fails like download_from_nodes().
-Result<std::string> fetch_evidence(const Context& context, const std::string& number, bool with_related);
 
 /// Shown for a file whose own genesis document was compared with nothing.
 inline constexpr std::string_view kUnconfirmedNetworkWarning =

@@ -120,9 +120,7 @@ Result<std::vector<v1::Event>> Attachments::prepare(const Signer& signer, const 
 
 Result<std::optional<std::string>> Attachments::fetch_record(const std::string& key) {
   if (is_offline_) return std::nullopt;
-  const auto fetch = [&] {
-    return call_any_node(config_, context_.timeout_ms(), [&](NodeClient& node) { return node.value(key); });
-  };
+  const auto fetch = [&] { return value_at_any_node(config_, context_.timeout_ms(), key); };
   if (auto value = fetch(); value || value.error().reason != Reason::PASS_REFUSED) return value;
   for (NodeAddress& node : config_.nodes) node.access_key = home_key_;
   return fetch();
@@ -258,7 +256,7 @@ Result<void> Attachments::upload() {
   if (items_.empty()) return {};
   TRY_ASSIGN(const auto nodes, file_nodes());
   for (Item& item : items_) {
-    const auto copies = item.earlier ? query_copies(context_, nodes.front(), item.id) : std::nullopt;
+    const auto copies = item.earlier ? DocumentReader(context_, nodes.front()).copies(item.id) : DocumentCopies();
     if (!item.file || (copies && copies->is_on_node)) continue;
     TRY_ASSIGN(item.uploaded_to, upload_document(context_, nodes, item.id, *item.file));
   }
@@ -271,7 +269,7 @@ void Attachments::count_copies() {
   const auto deadline = std::chrono::steady_clock::now() + kSecondCopyWait;
   for (Item& item : items_) {
     while (true) {
-      if (const auto copies = query_copies(context_, item.uploaded_to.value_or(nodes->front()), item.id))
+      if (const auto copies = DocumentReader(context_, item.uploaded_to.value_or(nodes->front())).copies(item.id))
         item.copies = copies->count;
       if (item.copies.value_or(0) >= kSafeCopies || std::chrono::steady_clock::now() >= deadline) break;
       std::this_thread::sleep_for(kCopiesPollInterval);

@@ -194,7 +194,7 @@ Result<std::pair<v1::DocumentRecord, DocumentFile>> DocumentFinder::download(
 std::optional<std::uint32_t> DocumentFinder::copies_of(const v1::DocumentRecord& record) const {
   const auto count = [&](NodeAddress node) -> Result<std::uint32_t> {
     if (record.audience() == v1::DOCUMENT_AUDIENCE_PUBLIC) node.access_key = nullptr;
-    if (const auto copies = query_copies(context_, node, document_id_of(record))) return copies->count;
+    if (const auto copies = DocumentReader(context_, node).copies(document_id_of(record))) return copies->count;
     return fail(Reason::UNAVAILABLE, node.http, "the node did not report the copies of a document");
   };
   const auto copies = try_nodes<std::uint32_t>(nodes_, {{NodePort::kHttp, context_.timeout_ms()}, count});

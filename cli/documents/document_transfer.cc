@@ -47,7 +47,7 @@ Result<void> upload_to_node(const Context& context, const NodeAddress& node, con
     return piece;
   };
   TRY_ASSIGN(
-      const PutResponse response,
+      const HttpResponse response,
       http_put(node, context.timeout_ms(), {path_of_document(id), std::move(authorization), file.bytes(), next_piece}));
   if (response.status == 200) return {};
   if (auto refusal = parse_error_body(response.body)) return std::unexpected(*std::move(refusal));
@@ -92,11 +92,6 @@ Result<NodeAddress> upload_document(const Context& context, std::span<const Node
     return !result && is_problem_of_one_node(result.error().reason) ? 1 : kDefinite;
   };
   return try_nodes<NodeAddress>(nodes, {{NodePort::kHttp, context.timeout_ms()}, upload, rank});
-}
-
-std::optional<DocumentCopies> query_copies(const Context& context, const NodeAddress& node, const DocumentId& id) {
-  const auto copies = DocumentReader(context, node).copies(id);
-  return copies ? std::optional(*copies) : std::nullopt;
 }
 
 DocumentReader::DocumentReader(const Context& context, const NodeAddress& node)

@@ -37,9 +37,6 @@ struct DocumentCopies {
   std::uint32_t count{};  ///< the nodes that are known to have the file
 };
 
-/// Returns nullopt if the node does not respond, or does not show the document to its access key.
-std::optional<DocumentCopies> query_copies(const Context& context, const NodeAddress& node, const DocumentId& id);
-
 /// Reads documents from one node, and reuses its connections. Not thread-safe.
 class DocumentReader {
  public:

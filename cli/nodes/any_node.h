@@ -3,6 +3,8 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <string>
 #include <type_traits>
 
 #include "cli/home/home.h"
@@ -23,7 +25,7 @@ inline bool is_too_old(const Result<v1::GetStatusResponse>& status) {
 }
 
 /// Returns false if the node reports that it is not ready, so that its state may be stale. Fails with RELEASE_TOO_OLD,
-/// UNAVAILABLE, or as NodeClient::check_network does.
+/// UNAVAILABLE, or as NodeClient::checked_status does.
 inline Result<bool> is_node_ready(NodeClient& node, const ClientConfig& config) {
   if (!checks_status_first(config)) return true;
   const auto status = node.recent_status(config.chain_id);
@@ -54,6 +56,12 @@ auto call_any_node(const ClientConfig& config, std::int64_t timeout_ms, const Ca
   const auto is_ready = [&](const NodeAddress& address) { return is_node_ready(client_of(address), config); };
   return try_nodes<typename Response::value_type>(
       config.default_first(), {.kind = {NodePort::kGrpc, timeout_ms}, .call = call_node, .is_ready = is_ready});
+}
+
+/// Returns the record for `key`, or nullopt if there is none. Fails as call_any_node() does.
+inline Result<std::optional<std::string>> value_at_any_node(const ClientConfig& config, std::int64_t timeout_ms,
+                                                            const std::string& key) {
+  return call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.value(key); });
 }
 
 /// Requests a new status from the node that call_any_node() chooses.

@@ -62,27 +62,30 @@ grpc::Status finish_call(grpc::ClientAsyncResponseReader<Response>& call, grpc::
 }  // namespace
 
 struct NodeClient::Stubs {
-  explicit Stubs(std::shared_ptr<NodeConnection> shared)
-      : connection(std::move(shared)),
+  explicit Stubs(const NodeClient& client)
+      : address(client.address_),
+        timeout_ms(client.timeout_ms_),
+        connection(NodeConnection::to(address)),
         ledger(v1::Ledger::NewStub(connection->channel())),
         node(v1::Node::NewStub(connection->channel())) {}
 
+  const NodeAddress& address;
+  std::int64_t timeout_ms;
   std::shared_ptr<NodeConnection> connection;
   std::unique_ptr<v1::Ledger::Stub> ledger;
   std::unique_ptr<v1::Node::Stub> node;
 
-  Result<v1::GetStatusResponse> status(std::int64_t timeout_ms, const NodeAddress& address) {
+  Result<v1::GetStatusResponse> status() {
     const auto requested = NodeConnection::Clock::now();
-    auto response = call<v1::GetStatusResponse>(*node, &v1::Node::Stub::AsyncGetStatus, v1::GetStatusRequest(),
-                                                timeout_ms, address);
+    auto response = call<v1::GetStatusResponse>(*node, &v1::Node::Stub::AsyncGetStatus, v1::GetStatusRequest());
     if (response) connection->note_status(*response, requested);
     return response;
   }
 
   /// Attaches an access token to the call. Fails if the key cannot sign, or if the node does not say who it is.
-  Result<void> attach_access_token(grpc::ClientContext& context, const NodeAddress& address, std::int64_t timeout_ms) {
+  Result<void> attach_access_token(grpc::ClientContext& context) {
     if (!address.access_key) return {};
-    if (!connection->identity()) TRY(status(timeout_ms, address));
+    if (!connection->identity()) TRY(status());
     const NodeConnection::Identity identity = connection->identity().value_or(NodeConnection::Identity());
     if (identity.participant.empty()) return {};
     TRY_ASSIGN(const auto authorization,
@@ -93,8 +96,7 @@ struct NodeClient::Stubs {
 
   /// Makes one synchronous call. `method` is a pointer to the stub's asynchronous member function.
   template <typename Response, typename Stub, typename Request, typename Method>
-  Result<Response> call(Stub& stub, Method method, const Request& request, std::int64_t timeout_ms,
-                        const NodeAddress& address) {
+  Result<Response> call(Stub& stub, Method method, const Request& request) {
     if (const std::size_t bytes = request.ByteSizeLong(); bytes > kRequestBytesMax) {
       return fail(Reason::BAD_REQUEST, "request",
                   "the request has " + std::to_string(bytes) + " bytes, but a node accepts at most " +
@@ -102,7 +104,7 @@ struct NodeClient::Stubs {
                   "Shorten the request.");
     }
     grpc::ClientContext context;
-    if constexpr (std::is_same_v<Stub, v1::Ledger::Stub>) TRY(attach_access_token(context, address, timeout_ms));
+    if constexpr (std::is_same_v<Stub, v1::Ledger::Stub>) TRY(attach_access_token(context));
     set_deadline(context, timeout_ms * kArrivalTimeoutsMax);
     grpc::CompletionQueue queue;
     Response response;
@@ -146,7 +148,7 @@ Result<v1::GetStatusResponse> unless_too_old(Result<v1::GetStatusResponse> statu
 }  // namespace
 
 NodeClient::NodeClient(const NodeAddress& address, std::int64_t timeout_ms)
-    : address_(address), timeout_ms_(timeout_ms), stubs_(std::make_unique<Stubs>(NodeConnection::to(address))) {}
+    : address_(address), timeout_ms_(timeout_ms), stubs_(std::make_unique<Stubs>(*this)) {}
 
 NodeClient::~NodeClient() = default;
 
@@ -179,16 +181,14 @@ void NodeClient::submit(const std::string& signed_bytes, std::int64_t timeout_ms
 Result<v1::GetEnvelopeResponse> NodeClient::envelope(const Digest& id) {
   v1::GetEnvelopeRequest request;
   request.set_envelope_id(std::string(id.view()));
-  return stubs_->call<v1::GetEnvelopeResponse>(*stubs_->ledger, &v1::Ledger::Stub::AsyncGetEnvelope, request,
-                                               timeout_ms_, address_);
+  return stubs_->call<v1::GetEnvelopeResponse>(*stubs_->ledger, &v1::Ledger::Stub::AsyncGetEnvelope, request);
 }
 
 Result<v1::GetStateResponse> NodeClient::state(const std::string& key) {
   if (auto kept = stubs_->connection->kept_record(address_.access_key, key)) return *std::move(kept);
   v1::GetStateRequest request;
   request.set_key(key);
-  return stubs_->call<v1::GetStateResponse>(*stubs_->ledger, &v1::Ledger::Stub::AsyncGetState, request, timeout_ms_,
-                                            address_);
+  return stubs_->call<v1::GetStateResponse>(*stubs_->ledger, &v1::Ledger::Stub::AsyncGetState, request);
 }
 
 Result<void> NodeClient::prefetch(const std::set<std::string>& keys) {
@@ -230,21 +230,19 @@ Result<v1::ListStateResponse> NodeClient::list(const std::string& prefix, const 
   request.set_prefix(prefix);
   request.set_page_token(page_token);
   request.set_page_size(page_size);
-  return stubs_->call<v1::ListStateResponse>(*stubs_->ledger, &v1::Ledger::Stub::AsyncListState, request, timeout_ms_,
-                                             address_);
+  return stubs_->call<v1::ListStateResponse>(*stubs_->ledger, &v1::Ledger::Stub::AsyncListState, request);
 }
 
 Result<v1::StateProof> NodeClient::prove(const std::string& key, bool with_related) {
   v1::ProveRequest request;
   request.set_key(key);
   request.set_with_related(with_related);
-  TRY_ASSIGN(auto response, stubs_->call<v1::ProveResponse>(*stubs_->ledger, &v1::Ledger::Stub::AsyncProve, request,
-                                                            timeout_ms_, address_));
+  TRY_ASSIGN(auto response, stubs_->call<v1::ProveResponse>(*stubs_->ledger, &v1::Ledger::Stub::AsyncProve, request));
   return std::move(*response.mutable_proof());
 }
 
 Result<v1::GetStatusResponse> NodeClient::status() {
-  return unless_too_old(stubs_->status(timeout_ms_, address_), address_.grpc);
+  return unless_too_old(stubs_->status(), address_.grpc);
 }
 
 Result<v1::GetStatusResponse> NodeClient::recent_status(const std::optional<Digest>& chain_id) {
@@ -264,11 +262,6 @@ void NodeClient::status(std::function<void(Result<v1::GetStatusResponse>)> compl
                                     std::move(check));
 }
 
-Result<void> NodeClient::check_network(const std::optional<Digest>& chain_id) {
-  if (chain_id) TRY(checked_status(chain_id));
-  return {};
-}
-
 Result<v1::GetStatusResponse> NodeClient::checked_status(const std::optional<Digest>& chain_id) {
   auto result = status();
   if (result && chain_id && result->chain_id() != chain_id->view()) {
@@ -285,32 +278,25 @@ Result<v1::GetStatusResponse> NodeClient::checked_status(const std::optional<Dig
   return result;
 }
 
-Result<std::vector<v1::EvidencePair>> NodeClient::evidence() {
-  std::vector<v1::EvidencePair> pairs;
+Result<v1::GetEvidenceResponse> NodeClient::evidence() {
+  v1::GetEvidenceResponse all;
   v1::GetEvidenceRequest request;
   do {
-    TRY_ASSIGN(auto page, stubs_->call<v1::GetEvidenceResponse>(*stubs_->node, &v1::Node::Stub::AsyncGetEvidence,
-                                                                request, timeout_ms_, address_));
-    std::ranges::move(*page.mutable_pairs(), std::back_inserter(pairs));
+    TRY_ASSIGN(const auto page,
+               stubs_->call<v1::GetEvidenceResponse>(*stubs_->node, &v1::Node::Stub::AsyncGetEvidence, request));
+    all.MergeFrom(page);
     request.set_page_token(page.next_page_token());
   } while (request.page_token() != 0);
-  return pairs;
-}
-
-Result<std::vector<v1::RecoveryConflict>> NodeClient::recovery_conflicts() {
-  TRY_ASSIGN(const auto page, stubs_->call<v1::GetEvidenceResponse>(*stubs_->node, &v1::Node::Stub::AsyncGetEvidence,
-                                                                    v1::GetEvidenceRequest(), timeout_ms_, address_));
-  return std::vector(page.recovery_conflicts().begin(), page.recovery_conflicts().end());
+  return all;
 }
 
 Result<v1::EpochChain> NodeClient::epochs() {
-  return stubs_->call<v1::EpochChain>(*stubs_->node, &v1::Node::Stub::AsyncGetEpochs, v1::GetEpochsRequest(),
-                                      timeout_ms_, address_);
+  return stubs_->call<v1::EpochChain>(*stubs_->node, &v1::Node::Stub::AsyncGetEpochs, v1::GetEpochsRequest());
 }
 
 Result<std::string> NodeClient::genesis() {
   TRY_ASSIGN(auto response, stubs_->call<v1::GetGenesisResponse>(*stubs_->node, &v1::Node::Stub::AsyncGetGenesis,
-                                                                 v1::GetGenesisRequest(), timeout_ms_, address_));
+                                                                 v1::GetGenesisRequest()));
   return std::move(*response.mutable_document());
 }
 
@@ -318,7 +304,7 @@ Result<void> NodeClient::watch(std::uint64_t from_index, const std::function<boo
                                const std::stop_token& cancel) {
   grpc::ClientContext context;
   const std::stop_callback on_cancel(cancel, [&context] { context.TryCancel(); });
-  TRY(stubs_->attach_access_token(context, address_, timeout_ms_));
+  TRY(stubs_->attach_access_token(context));
   v1::WatchRequest request;
   request.set_from_index(from_index);
   const auto stream = stubs_->ledger->Watch(&context, request);

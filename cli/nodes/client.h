@@ -57,17 +57,12 @@ class NodeClient {
   Result<v1::GetStatusResponse> status();
   /// Like status(), but asynchronous. Calls `completion` as the asynchronous submit() does.
   void status(std::function<void(Result<v1::GetStatusResponse>)> completion);
-  /// Checks that the node serves the network with this chain id, and does nothing if `chain_id` is unset. Fails with
-  /// WRONG_NETWORK or the errors of status().
-  Result<void> check_network(const std::optional<Digest>& chain_id);
   /// Returns the node's status. Fails with WRONG_NETWORK if `chain_id` is set and the node serves another network.
   Result<v1::GetStatusResponse> checked_status(const std::optional<Digest>& chain_id);
   /// Like checked_status(), but makes no request if the node has just reported on this connection that it is ready.
   Result<v1::GetStatusResponse> recent_status(const std::optional<Digest>& chain_id);
-  /// Returns all evidence of equivocation that the node stores, unverified.
-  Result<std::vector<v1::EvidencePair>> evidence();
-  /// Returns the node's records of disaster recoveries that conflict with a final block. They are not verified.
-  Result<std::vector<v1::RecoveryConflict>> recovery_conflicts();
+  /// Returns all of the node's evidence of equivocation and of conflicting disaster recoveries, unverified.
+  Result<v1::GetEvidenceResponse> evidence();
   /// Returns the node's epoch links, which prove each change of the validator set. The caller must verify them with
   /// verify_epoch_chain.
   Result<v1::EpochChain> epochs();

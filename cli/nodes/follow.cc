@@ -45,7 +45,7 @@ std::jthread monitor_node(ClientConfig config, std::int64_t timeout_ms, const st
 
 Result<void> follow_log(const ClientConfig& config, std::int64_t timeout_ms, std::optional<std::uint64_t> from,
                         const Follower& follower) {
-  TRY_ASSIGN(const auto status, call_any_node(config, timeout_ms, [](NodeClient& node) { return node.status(); }));
+  TRY_ASSIGN(const auto status, status_of_any_node(config, timeout_ms));
   std::uint64_t next = from.value_or(status.log_size());
   const auto each = [&](const v1::WatchResponse& response) {
     next = response.index() + 1;

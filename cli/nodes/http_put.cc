@@ -2,8 +2,6 @@
 
 #include <utility>
 
-#include "cli/http/http_client.h"
-
 namespace kimberlite::cli {
 namespace {
 
@@ -20,7 +18,7 @@ bool fails_liveness_check(const NodeAddress& node, std::int64_t timeout_ms) {
 
 }  // namespace
 
-Result<PutResponse> http_put(const NodeAddress& node, std::int64_t timeout_ms, const PutRequest& request) {
+Result<HttpResponse> http_put(const NodeAddress& node, std::int64_t timeout_ms, const PutRequest& request) {
   HttpRequest put{.method = "PUT",
                   .target = request.target,
                   .headers = {{"Content-Type", "application/octet-stream"}},
@@ -31,7 +29,7 @@ Result<PutResponse> http_put(const NodeAddress& node, std::int64_t timeout_ms, c
   if (!request.authorization.empty()) put.headers.emplace_back("Authorization", request.authorization);
   HttpResponse response = HttpClient(node.http, node.tls, timeout_ms).send(std::move(put));
   if (response.failure) return std::unexpected(*std::move(response.failure));
-  return PutResponse{response.status, std::move(response.body)};
+  return response;
 }
 
 }  // namespace kimberlite::cli

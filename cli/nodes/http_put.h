@@ -6,6 +6,7 @@
 #include <string>
 
 #include "cli/home/home.h"
+#include "cli/http/http_client.h"
 #include "proto/base/error.h"
 
 namespace kimberlite::cli {
@@ -18,14 +19,9 @@ struct PutRequest {
   std::function<Result<std::string>()> next_piece;
 };
 
-struct PutResponse {
-  unsigned status{};
-  std::string body;
-};
-
 /// Sends the request on a new connection, and returns the node's final response. Sends the body only after the node has
 /// accepted the headers. `timeout_ms` limits the time without progress, as in HttpClient. Fails with UNAVAILABLE if the
 /// node sends no readable response, or with the error of `next_piece`.
-Result<PutResponse> http_put(const NodeAddress& node, std::int64_t timeout_ms, const PutRequest& request);
+Result<HttpResponse> http_put(const NodeAddress& node, std::int64_t timeout_ms, const PutRequest& request);
 
 }  // namespace kimberlite::cli

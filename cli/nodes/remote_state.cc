@@ -60,7 +60,7 @@ RemoteState state_of_node(NodeClient& node) {
 
 RemoteState state_of_any_node(const ClientConfig& config, std::int64_t timeout_ms) {
   const auto fetch = [&config, timeout_ms](const std::string& key) {
-    return call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.value(key); });
+    return value_at_any_node(config, timeout_ms, key);
   };
   return RemoteState(fetch, [&config, timeout_ms](const std::string& prefix) {
     return listed(call_any_node(config, timeout_ms, [&](NodeClient& node) { return node.values(prefix); }));

@@ -130,8 +130,7 @@ std::string ValueReader::reader_for(const std::string& side) {
     if (config_.nodes.empty()) break;
     const auto [successor, is_new] = successors_.try_emplace(code);
     if (is_new) {
-      const auto stored = call_any_node(config_, options_.timeout_s * 1000,
-                                        [&](NodeClient& node) { return node.value("participant/" + code); });
+      const auto stored = value_at_any_node(config_, options_.timeout_s * 1000, "participant/" + code);
       v1::ParticipantRecord participant;
       if (stored && *stored && participant.ParseFromString(**stored)) successor->second = participant.successor();
     }
@@ -276,8 +275,7 @@ void ValueReader::seek_by_number(const v1::ConfidentialValue& value) {
   }
   if (!needs_id || config_.nodes.empty() || readers().empty()) return;
   // A recording that waits for a second key has no certificate yet.
-  const auto stored = call_any_node(config_, options_.timeout_s * 1000,
-                                    [&](NodeClient& node) { return node.value("recordings/" + value.number()); });
+  const auto stored = value_at_any_node(config_, options_.timeout_s * 1000, "recordings/" + value.number());
   if (v1::RecordingsRecord recordings; stored && *stored && recordings.ParseFromString(**stored))
     for (const v1::PendingCorrection& pending : recordings.proposals().pending())
       if (std::ranges::count(readers(), pending.participant()) > 0) seek(pending.participant(), pending.id(), {&value});

@@ -51,9 +51,10 @@ bool record_status_call(Testbed& testbed, const Call& begun, cli::NodeClient& cl
   call.log_size = status->log_size();
   call.log_root = Digest::from_bytes(status->log_root()).value_or(Digest{});
   if (status->evidence() > 0) {
-    const auto pairs = client.evidence();
-    if (!pairs) return false;
-    for (const auto& pair : *pairs) call.accused.insert(PublicKey::from_bytes(pair.node_key()).value_or(PublicKey{}));
+    const auto evidence = client.evidence();
+    if (!evidence) return false;
+    for (const auto& pair : evidence->pairs())
+      call.accused.insert(PublicKey::from_bytes(pair.node_key()).value_or(PublicKey{}));
   }
   end(testbed, call.call);
   testbed.recorder().add(std::move(call));

@@ -58,7 +58,7 @@ class HostilePeers : public testing::Test {
   void expect_evidence(std::size_t pairs) {
     EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] {  // The metric rises before the evidence is stored.
       const auto kept = network_.client(target_).evidence();
-      return kept && kept->size() == pairs;
+      return kept && static_cast<std::size_t>(kept->pairs_size()) == pairs;
     }));
     EXPECT_EQ(metric(network_, target_, "kimberlite_evidence"), static_cast<double>(pairs));
     const auto printed = network_.run_cli({"evidence"});
