@@ -34,13 +34,6 @@ constexpr std::string_view kConcernsOfLicences[] = {"licence_revoked", "licence_
 /// One line names at most this many of the records that share a concern.
 constexpr std::size_t kNamedRecordsMax = 12;
 
-/// A level of a newer release counts as a stop, so that it is never overlooked.
-ConcernLevel concern_level_named(std::string_view name) {
-  for (const ConcernLevel level : {ConcernLevel::kNote, ConcernLevel::kCheck})
-    if (name == facts::level_name(level)) return level;
-  return ConcernLevel::kStop;
-}
-
 bool is_mine_record(std::string_view id) {
   return id.starts_with(kLicenceKeyPrefix) || id.starts_with(kNoteKeyPrefix);
 }

@@ -14,6 +14,7 @@
 #include "node/tables/query_result.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/gzip.h"
+#include "proto/base/json_object.h"
 #include "proto/base/printable.h"
 #include "proto/base/reason.h"
 #include "proto/base/release.h"
@@ -81,19 +82,17 @@ Error error_of_status(const HttpResponse& response, const std::string& url) {
 }  // namespace
 
 std::optional<Error> parse_error_body(const std::string& body) {
-  boost::system::error_code no_json;
-  const auto value = boost::json::parse(body, no_json);
-  if (no_json || !value.is_object()) return std::nullopt;
-  const auto reason = reason_from_name(text_at(value.get_object(), "reason"));
+  const auto error = parse_object(body, "");
+  if (!error) return std::nullopt;
+  const auto reason = reason_from_name(text_at(*error, "reason"));
   if (!reason) return std::nullopt;
-  return Error{*reason, text_at(value.get_object(), "field"), explanation_in(value.get_object())};
+  return Error{*reason, text_at(*error, "field"), explanation_in(*error)};
 }
 
 Result<void> check_release_in_status(const std::string& body, const std::string& address) {
-  boost::system::error_code no_json;
-  const auto status = boost::json::parse(body, no_json);
-  if (no_json || !status.is_object() || !status.get_object().contains("software")) return {};
-  return check_node_release(text_at(status.get_object(), "software"), address);
+  const auto status = parse_object(body, "");
+  if (!status || !status->contains("software")) return {};
+  return check_node_release(text_at(*status, "software"), address);
 }
 
 HttpGet::HttpGet(const std::string& host_port, std::int64_t timeout_ms, std::shared_ptr<const AccessKey> access_key,
@@ -136,10 +135,7 @@ Result<void> HttpGet::fetch_status() {
   node_.emplace();
   const std::string body = body_of(std::move(response), target).value_or("{}");
   release_check_ = check_release_in_status(body, authority_);
-  boost::system::error_code no_json;
-  const auto status = boost::json::parse(body, no_json);
-  if (no_json || !status.is_object()) return {};
-  const boost::json::object& fields = status.get_object();
+  const boost::json::object fields = parse_object(body, "").value_or(boost::json::object());
   node_ = text_at(fields, "participant");
   if (const auto time = parse_time(text_at(fields, "ledger_time")); time && text_at(fields, "clock") == "wall")
     node_clock_ahead_ms_ = node_clock_ahead_ms(*time);

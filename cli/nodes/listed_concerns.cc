@@ -34,17 +34,14 @@ const boost::json::array& listed_array_at(const boost::json::object& object, std
 
 /// Reads an entry of /v1/concerns. Returns nullopt if it is damaged, or of a kind that this release lacks.
 std::optional<facts::Concern> parse_listed_concern(const boost::json::value& entry) {
-  using enum facts::ConcernLevel;
   const boost::json::object* object = entry.if_object();
   if (object == nullptr) return std::nullopt;
   facts::Concern concern{.kind = facts::concern_kind(text_at(*object, "code")),
-                         .level = kStop,
+                         .level = concern_level_named(text_at(*object, "level")),
                          .party = std::string(text_at(*object, "party")),
                          .at = parse_time(text_at(*object, "at")).value_or(TimeMs{}),
                          .source = std::string(text_at(*object, "source")),
                          .is_withheld = object->contains("withheld")};
-  for (const auto level : {kNote, kCheck})
-    if (text_at(*object, "level") == facts::level_name(level)) concern.level = level;
   if (const auto* values = object->if_contains("values"); values != nullptr && values->is_object())
     concern.values = values->get_object();
   const boost::json::value* cause = concern.values.if_contains("cause");
@@ -53,6 +50,12 @@ std::optional<facts::Concern> parse_listed_concern(const boost::json::value& ent
 }
 
 }  // namespace
+
+facts::ConcernLevel concern_level_named(std::string_view name) {
+  for (const auto level : {facts::ConcernLevel::kNote, facts::ConcernLevel::kCheck})
+    if (name == facts::level_name(level)) return level;
+  return facts::ConcernLevel::kStop;
+}
 
 Result<boost::json::object> fetch_concerns(const Context& context, std::span<const std::string> ids) {
   TRY_ASSIGN(const auto body, download_from_nodes(context, "/v1/concerns?number=" + absl::StrJoin(ids, ",")));

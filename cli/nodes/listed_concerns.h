@@ -7,6 +7,7 @@
 #include <map>
 #include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -19,6 +20,9 @@ namespace kimberlite::cli {
 
 /// The most ids in one request. It is the limit of /v1/concerns.
 inline constexpr std::size_t kListedConcernsBatchMax = 200;
+
+/// Reads a level in a node's response. A level of a newer release counts as a stop, so that it is never overlooked.
+facts::ConcernLevel concern_level_named(std::string_view name);
 
 /// Returns a node's response to /v1/concerns for at most kListedConcernsBatchMax ids. Fails with MALFORMED, or as
 /// download_from_nodes() does.
