@@ -9,12 +9,12 @@
 #include <vector>
 
 #include "cli/audit/audit_memory.h"
-#include "cli/audit/checkpoint_check.h"
 #include "cli/audit/log_hashes.h"
 #include "cli/audit/read_ahead.h"
 #include "cli/audit/resume_point.h"
 #include "cli/witness/signed_log.h"
 #include "cli/witness/tile_fetch.h"
+#include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/text_file.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/log/merkle_log.h"
@@ -41,6 +41,18 @@ std::vector<TileId> tiles_in_audit_order(LogSize size, std::uint64_t begin) {
     for (std::uint64_t index = 0; index < tile_count(size, level); ++index)
       tiles.push_back(tile_at(size, level, index));
   return tiles;
+}
+
+Finding checkpoint_finding(const Error& error, const GenesisDocument& genesis, const ValidatorSet& validators) {
+  return {
+      .reason = error.reason,
+      .link = "checkpoint",
+      .place = error.field.empty() ? "signed note" : error.field,
+      .expected = "a checkpoint of \"" + genesis.genesis->network_name() + "\" signed by at least " +
+                  std::to_string(validators.weak_quorum_size()) + " of " + std::to_string(validators.size()) +
+                  " validators",
+      .found = error.message.text(),
+      .cause = "the checkpoint was altered, or the checkpoint and the genesis document belong to different networks"};
 }
 
 }  // namespace
@@ -348,9 +360,9 @@ Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
          .cause = "the proofs of validator changes (epoch links) were altered or belong to another network"});
     return std::move(report_);
   }
-  auto verified = check_checkpoint(note, genesis_, *epochs);
+  const auto verified = verify_in_epoch(note, genesis_.genesis->network_name(), *epochs);
   if (!verified) {
-    add(std::move(verified.error()));
+    add(checkpoint_finding(verified.error(), genesis_, epochs->checkpoint_signers(claimed_log_size(note))));
     return std::move(report_);
   }
   report_.size = verified->checkpoint.size;
@@ -358,7 +370,7 @@ Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
   report_.signers_needed = signing.weak_quorum_size();
   report_.log_root = verified->checkpoint.root;
   report_.recoveries = epochs->recoveries;
-  for (const std::size_t signer : verified->signers) report_.signers.push_back(signing[signer].participant);
+  report_.signers = signer_codes(signing, verified->signers);
   bool same_log = true;
   if (!resume_file_.empty()) {
     const SignedLog presented{note, chain, verified->checkpoint, *epochs, verified->signers, &source_};
@@ -380,6 +392,7 @@ Result<AuditReport> Auditor::run(const DiskMap::RecordVisitor& visit_record) {
   report_.epoch = replay_->epoch();
   CertificateCounts counts = replay_->certificates();
   report_.certificates = std::move(counts.by_state);
+  for (const auto& [state, count] : report_.certificates) report_.certificate_count += count;
   report_.recorded = counts.recorded;
   report_.proven = counts.proven;
   report_.last_block_time_ms = replay_->last_block() ? replay_->last_block()->time_ms : TimeMs{};

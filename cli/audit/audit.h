@@ -40,6 +40,7 @@ struct AuditReport {
   std::uint64_t tiles{};                              ///< number of hash tiles and entry bundles read
   std::map<std::string, std::uint64_t> certificates;  ///< number of certificates in each state
   RecordedCounts recorded;                            ///< what only one side entered from paper
+  std::uint64_t certificate_count{};
   ProvenTotalCounts proven;
   std::vector<Finding> findings;  ///< empty if the log is valid
   std::uint64_t finding_count{};

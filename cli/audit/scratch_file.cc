@@ -8,7 +8,6 @@
 #include <cstdlib>
 #include <cstring>
 #include <string>
-#include <utility>
 
 #include "proto/base/assert.h"
 
@@ -35,14 +34,7 @@ ScratchFile::ScratchFile() : file_(open_scratch()) {
 }
 
 ScratchFile::~ScratchFile() {
-  if (file_ >= 0) ::close(file_);
-}
-
-ScratchFile::ScratchFile(ScratchFile&& other) noexcept : file_(std::exchange(other.file_, -1)) {}
-
-ScratchFile& ScratchFile::operator=(ScratchFile&& other) noexcept {
-  std::swap(file_, other.file_);
-  return *this;
+  ::close(file_);
 }
 
 Result<void> ScratchFile::write(std::uint64_t at, std::string_view bytes) {

@@ -15,8 +15,8 @@ class ScratchFile {
   /// Creates the file in $TMPDIR, /var/tmp or /tmp. Falls back to an in-memory file if none of them is writable.
   ScratchFile();
   ~ScratchFile();
-  ScratchFile(ScratchFile&& other) noexcept;
-  ScratchFile& operator=(ScratchFile&& other) noexcept;
+  ScratchFile(const ScratchFile&) = delete;
+  ScratchFile& operator=(const ScratchFile&) = delete;
 
   /// Writes the bytes at offset `at`. Fails with STORE_IO, for example if the disk is full.
   Result<void> write(std::uint64_t at, std::string_view bytes);

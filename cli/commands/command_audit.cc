@@ -114,12 +114,6 @@ void print_json(const Context& context, const GenesisDocument& genesis, const Au
                 const std::string& source, double seconds, const std::optional<DocumentAudit>& documents) {
   json::array findings;
   for (const auto& finding : report.findings) findings.push_back(finding_to_json(finding));
-  json::object certificates;
-  std::uint64_t total = 0;
-  for (const auto& [state, count] : report.certificates) {
-    certificates[state] = count;
-    total += count;
-  }
   json::object summary{{"verified", report.finding_count == 0},
                        {"network_name", genesis.genesis->network_name()},
                        {"chain_id", genesis.chain_id.hex()},
@@ -133,8 +127,8 @@ void print_json(const Context& context, const GenesisDocument& genesis, const Au
                        {"signers", json::array(report.signers.begin(), report.signers.end())},
                        {"signers_needed", report.signers_needed},
                        {"recoveries", recoveries_to_json(report.recoveries)},
-                       {"certificate_count", total},
-                       {"certificates", std::move(certificates)},
+                       {"certificate_count", report.certificate_count},
+                       {"certificates", json::value_from(report.certificates)},
                        {"recorded", to_json(report.recorded)},
                        {"continued_from", report.continued_from.value},
                        {"finding_count", report.finding_count},
@@ -186,11 +180,8 @@ void print_text(const Context& context, const GenesisDocument& genesis, const Au
   fields.add("chain id", genesis.chain_id.hex());
   const std::string signers = absl::StrJoin(report.signers, ", ");
   std::vector<std::string> certificates;
-  std::uint64_t total = 0;
-  for (const auto& [state, count] : report.certificates) {
-    certificates.push_back(format_count(count) + " " + state);
-    total += count;
-  }
+  const std::uint64_t total = report.certificate_count;
+  for (const auto& [state, count] : report.certificates) certificates.push_back(format_count(count) + " " + state);
   fields.add("source", source);
   fields.add("checkpoint", format_count(report.size.value) + " log entries, root hash " + report.log_root.hex());
   if (report.continued_from.value > 0)

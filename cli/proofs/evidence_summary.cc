@@ -25,6 +25,7 @@
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 #include "proto/base/printable.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -51,19 +52,9 @@ tables::QueryResult as_query_result(const custody::ChainRows& table) {
   tables::QueryResult result{.columns = {table.columns.begin(), table.columns.end()}};
   for (const boost::json::value& row : table.rows) {
     auto& cells = result.rows.emplace_back();
-    for (const boost::json::value& cell : row.get_array())
-      cells.push_back({cell.is_null()     ? ""
-                       : cell.is_string() ? std::string(cell.get_string())
-                                          : boost::json::serialize(cell)});
+    for (const boost::json::value& cell : row.get_array()) cells.push_back({cell.is_null() ? "" : json_text(cell)});
   }
   return result;
-}
-
-std::vector<std::string> evidence_signers(const ProvenState& proven) {
-  std::vector<std::string> signers;
-  signers.reserve(proven.checkpoint.signers.size());
-  for (const std::size_t signer : proven.checkpoint.signers) signers.push_back(proven.validators[signer].participant);
-  return signers;
 }
 
 std::string carats_of_share(custody::FineWeight share) {
@@ -155,9 +146,7 @@ void print_evidence_checks(std::ostream& out, const custody::VerifiedEvidence& e
   fields.add("fingerprint", grouped_fingerprint(evidence.genesis.chain_id));
   fields.add("compared with", trusted_by.empty() ? "NOTHING" : trusted_by);
   fields.add("as of", absl::StrCat("block ", proven.height.value, ", ", format_time(proven.block_time_ms)));
-  fields.add("signed by",
-             absl::StrCat(absl::StrJoin(evidence_signers(proven), ", "), " (", proven.validators.weak_quorum_size(),
-                          " of ", proven.validators.size(), " validators required)"));
+  fields.add("signed by", describe_log_signers(proven.validators, proven.checkpoint.signers));
   for (const Recovery& recovery : proven.recoveries) fields.add("recovery", describe_recovery(recovery));
   fields.add("records", format_count(evidence.record_count()) + ", all unaltered; no source is omitted");
   fields.add("prices", evidence.has_prices() ? "the file contains prices in US dollars" : "the file reveals no price");
@@ -234,25 +223,26 @@ boost::json::object evidence_to_json(const custody::VerifiedEvidence& evidence, 
                                      const LogComparison& comparison) {
   const ProvenState& proven = evidence.certificate;
   const ChainConcerns concerns = ChainConcerns::of_evidence(evidence);
-  boost::json::object summary{{"verified", true},
-                              {"headline", evidence_headlines(evidence, concerns, comparison.check).front().code},
-                              {"number", evidence.ancestry.front().goods.name},
-                              {"network_name", evidence.genesis.genesis->network_name()},
-                              {"chain_id", evidence.genesis.chain_id.hex()},
-                              {"chain_id_compared", !trusted_by.empty()},
-                              {"clock", evidence.genesis.genesis->clock() == v1::CLOCK_REPLAY ? "replay" : "wall"},
-                              {"height", proven.height.value},
-                              {"block_time", format_time(proven.block_time_ms)},
-                              {"epoch", proven.epoch.value},
-                              {"checkpoint_size", proven.checkpoint.checkpoint.size.value},
-                              {"checkpoint_root", proven.checkpoint.checkpoint.root.hex()},
-                              {"signers", boost::json::value_from(evidence_signers(proven))},
-                              {"recoveries", recoveries_to_json(proven.recoveries)},
-                              {"records", evidence.record_count()},
-                              {"has_prices", evidence.has_prices()},
-                              {"omits_reexports", evidence.omits_reexports},
-                              {"shares", chain_rows_to_json(custody::share_rows(evidence.ancestry))},
-                              {"links", chain_rows_to_json(custody::link_rows(evidence.ancestry, evidence.reexports))}};
+  boost::json::object summary{
+      {"verified", true},
+      {"headline", evidence_headlines(evidence, concerns, comparison.check).front().code},
+      {"number", evidence.ancestry.front().goods.name},
+      {"network_name", evidence.genesis.genesis->network_name()},
+      {"chain_id", evidence.genesis.chain_id.hex()},
+      {"chain_id_compared", !trusted_by.empty()},
+      {"clock", evidence.genesis.genesis->clock() == v1::CLOCK_REPLAY ? "replay" : "wall"},
+      {"height", proven.height.value},
+      {"block_time", format_time(proven.block_time_ms)},
+      {"epoch", proven.epoch.value},
+      {"checkpoint_size", proven.checkpoint.checkpoint.size.value},
+      {"checkpoint_root", proven.checkpoint.checkpoint.root.hex()},
+      {"signers", boost::json::value_from(signer_codes(proven.validators, proven.checkpoint.signers))},
+      {"recoveries", recoveries_to_json(proven.recoveries)},
+      {"records", evidence.record_count()},
+      {"has_prices", evidence.has_prices()},
+      {"omits_reexports", evidence.omits_reexports},
+      {"shares", chain_rows_to_json(custody::share_rows(evidence.ancestry))},
+      {"links", chain_rows_to_json(custody::link_rows(evidence.ancestry, evidence.reexports))}};
   summary["corrections"] = chain_rows_to_json(custody::correction_rows(evidence.corrections));
   concerns.add_to_json(summary);
   summary["comparison"] = comparison_to_json(comparison);

@@ -25,12 +25,6 @@ std::vector<Validator> signing_validators(const SignedLog& log) {
   return signers;
 }
 
-std::vector<std::string> signing_participants(const SignedLog& log) {
-  std::vector<std::string> codes;
-  for (const Validator& signer : signing_validators(log)) codes.push_back(signer.participant);
-  return codes;
-}
-
 std::vector<Validator> signers_of_both_logs(const Fork& fork) {
   std::vector<Validator> both = signing_validators(fork.shorter);
   const std::vector<Validator> others = signing_validators(fork.longer);
@@ -68,9 +62,7 @@ void print_fork_side(std::ostream& out, std::string_view name, const SignedLog& 
   fields.add(name, format_count(log.checkpoint.size.value) + " entries");
   fields.add("root", log.checkpoint.root.hex());
   fields.add("epoch", std::to_string(log.epoch().value));
-  fields.add("signed by",
-             absl::StrCat(absl::StrJoin(signing_participants(log), ", "), " (", log.validators().weak_quorum_size(),
-                          " of ", log.validators().size(), " validators required)"));
+  fields.add("signed by", describe_log_signers(log.validators(), log.signers));
   for (const Recovery& recovery : log.epochs.recoveries) fields.add("recovery", describe_recovery(recovery));
   out << '\n';
   fields.print(out);
@@ -80,7 +72,7 @@ boost::json::object fork_side_to_json(const SignedLog& log, const SignedLog& oth
   return {{"size", log.checkpoint.size.value},
           {"root", log.checkpoint.root.hex()},
           {"epoch", log.epoch().value},
-          {"signers", boost::json::value_from(signing_participants(log))},
+          {"signers", boost::json::value_from(signer_codes(log.validators(), log.signers))},
           {"retired_signers", fork_keys_to_json(signers_retired_in(other, log))},
           {"recoveries", recoveries_to_json(log.epochs.recoveries)}};
 }

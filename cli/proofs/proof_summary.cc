@@ -49,9 +49,6 @@ std::optional<facts::CertificateAssessment> assess_compared_file(const VerifiedF
 json::object proof_summary_to_json(const VerifiedFile& file, const LogComparison& comparison, ValueDisplay& values) {
   const ProvenState& proven = file.proven;
   const GenesisDocument& genesis = file.genesis;
-  json::array signers;
-  for (const std::size_t signer : proven.checkpoint.signers)
-    signers.push_back(json::value(proven.validators[signer].participant));
   json::object object{{"verified", true},
                       {"key", proven.key},
                       {"present", proven.value.has_value()},
@@ -63,7 +60,7 @@ json::object proof_summary_to_json(const VerifiedFile& file, const LogComparison
                       {"checkpoint_size", proven.checkpoint.checkpoint.size.value},
                       {"epoch", proven.epoch.value},
                       {"checkpoint_root", proven.checkpoint.checkpoint.root.hex()},
-                      {"signers", std::move(signers)},
+                      {"signers", json::value_from(signer_codes(proven.validators, proven.checkpoint.signers))},
                       {"recoveries", recoveries_to_json(proven.recoveries)},
                       {"comparison", comparison_to_json(comparison)}};
   if (const auto assessment = assess_compared_file(file, comparison)) {
@@ -88,7 +85,6 @@ void print_proof_summary(std::ostream& out, const VerifiedFile& file, const LogC
   const ProvenState& proven = file.proven;
   const GenesisDocument& genesis = file.genesis;
   const json::object all = proof_summary_to_json(file, comparison, values);
-  const std::string needed = std::to_string(proven.validators.weak_quorum_size());
   Table links({"check", "passed", "details"});
   links.add({"state", "yes",
              proven.key + (proven.value ? " has the value below" : " does not exist") +
@@ -104,8 +100,7 @@ void print_proof_summary(std::ostream& out, const VerifiedFile& file, const LogC
              "that block record is one of the " + format_count(proven.checkpoint.checkpoint.size.value) +
                  " entries in the log"});
   links.add({"checkpoint", "yes",
-             "the log is signed by " + json_text(all.at("signers")) + " (" + needed + " of " +
-                 std::to_string(proven.validators.size()) + " validators required)"});
+             "the log is signed by " + describe_log_signers(proven.validators, proven.checkpoint.signers)});
   if (const std::uint64_t changes = proven.epoch.value - 1 - proven.recoveries.size(); changes > 0)
     links.add({"epochs", "yes",
                "each change of validators since genesis (" + std::to_string(changes) +

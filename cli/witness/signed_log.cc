@@ -1,5 +1,8 @@
 #include "cli/witness/signed_log.h"
 
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
 #include <cstdint>
 #include <utility>
 
@@ -10,6 +13,18 @@ namespace kimberlite::cli {
 
 Epoch SignedLog::epoch() const {
   return Epoch{static_cast<std::uint64_t>(&validators() - epochs.sets.data()) + 1};
+}
+
+std::vector<std::string> signer_codes(const ValidatorSet& validators, const std::vector<std::size_t>& signers) {
+  std::vector<std::string> codes;
+  codes.reserve(signers.size());
+  for (const std::size_t signer : signers) codes.push_back(validators[signer].participant);
+  return codes;
+}
+
+std::string describe_log_signers(const ValidatorSet& validators, const std::vector<std::size_t>& signers) {
+  return absl::StrCat(absl::StrJoin(signer_codes(validators, signers), ", "), " (", validators.weak_quorum_size(),
+                      " of ", validators.size(), " validators required)");
 }
 
 Result<VerifiedCheckpoint> verify_in_epoch(std::string_view note, std::string_view origin, const EpochSets& epochs) {

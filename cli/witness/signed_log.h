@@ -28,6 +28,11 @@ struct SignedLog {
   [[nodiscard]] const ValidatorSet& validators() const { return epochs.checkpoint_signers(checkpoint.size); }
 };
 
+/// Returns the codes of the participants at these indices.
+std::vector<std::string> signer_codes(const ValidatorSet& validators, const std::vector<std::size_t>& signers);
+/// Returns a text such as "BW, IN (2 of 4 validators required)".
+std::string describe_log_signers(const ValidatorSet& validators, const std::vector<std::size_t>& signers);
+
 /// Verifies that f + 1 validators of the epoch that the note's size belongs to have signed it. Fails like
 /// verify_checkpoint.
 Result<VerifiedCheckpoint> verify_in_epoch(std::string_view note, std::string_view origin, const EpochSets& epochs);

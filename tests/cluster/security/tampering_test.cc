@@ -8,9 +8,9 @@
 #include <set>
 #include <sstream>
 
-#include "cli/audit/checkpoint_check.h"
 #include "cli/nodes/http_get.h"
 #include "cli/witness/fork_file.h"
+#include "cli/witness/signed_log.h"
 #include "proto/log/signed_note.h"
 #include "proto/state/state_proof.h"
 #include "tests/cluster/harness/cluster_test.h"
@@ -129,7 +129,8 @@ TEST_F(Tampering, MirrorKeepsBothCheckpointsOfAFork) {
       const std::string bytes = read(item.path());
       if (cli::verify_fork_file(bytes)) continue;
       kept.insert(bytes);
-      EXPECT_TRUE(cli::check_checkpoint(bytes, network_.genesis(), *verify_epoch_chain(network_.genesis(), "")));
+      EXPECT_TRUE(cli::verify_in_epoch(bytes, network_.genesis().genesis->network_name(),
+                                       *verify_epoch_chain(network_.genesis(), "")));
     }
     EXPECT_EQ(cli::fork_files(copy).size(), 1U);
     EXPECT_EQ(kept, (std::set{held, shown}));
