@@ -274,32 +274,20 @@ Result<NetworkTemplate> load_founding_template(const std::string& file) {
   return explain_wrong_file(parse_founding_template(text, file), text, FileKind::kTemplate, file);
 }
 
-Result<std::vector<v1::Genesis>> load_offers(const std::vector<std::string>& files) {
-  std::vector<v1::Genesis> offers;
+Result<std::vector<OfferFile>> load_offers(const std::vector<std::string>& files) {
+  std::vector<OfferFile> offers;
   for (const std::string& file : files) {
     TRY_ASSIGN(const auto text, read_file(file, kOfferFileBytesMax));
     TRY_ASSIGN(auto offer, read_offer(text, file));
-    offers.push_back(std::move(offer));
+    offers.push_back({file, std::move(offer)});
   }
   return offers;
-}
-
-Result<GenesisDocument> genesis_from_offer_files(const GatherArguments& arguments, const NetworkTemplate& wanted) {
-  TRY_ASSIGN(const auto parts, load_offers(arguments.offers));
-  std::vector<OfferFile> offers;
-  offers.reserve(parts.size());
-  for (std::size_t index = 0; index < parts.size(); ++index) offers.push_back({arguments.offers[index], parts[index]});
-  return genesis_from_offers(wanted, offers);
 }
 
 std::vector<std::string> warnings_for_founders(const GenesisDocument& document, const NetworkTemplate* source) {
   std::vector<std::string> warnings = founding_warnings(document, source);
   for (const prepare::EventWarning& warning : prepare::territory_warnings(document)) warnings.push_back(warning.text);
   return warnings;
-}
-
-void print_founding_warnings(const Context& context, const std::vector<std::string>& warnings) {
-  for (const std::string& warning : warnings) context.err << "warning: " << warning << '\n';
 }
 
 /// Adds the keys that both commands print with --json. Without the template, `left_to_default` is null.
@@ -319,7 +307,8 @@ json::object with_founding_review(json::object result, const v1::Genesis& genesi
 
 CommandResult gather_offers(const Context& context, const GatherArguments& arguments) {
   TRY_ASSIGN(const auto wanted, as_usage_error(load_founding_template(arguments.template_file)));
-  TRY_ASSIGN(const auto document, as_usage_error(genesis_from_offer_files(arguments, wanted)));
+  TRY_ASSIGN(const auto offers, as_usage_error(load_offers(arguments.offers)));
+  TRY_ASSIGN(const auto document, as_usage_error(genesis_from_offers(wanted, offers)));
   TRY(write_new_file(arguments.out, document.bytes));
   const std::vector<std::string> warnings = warnings_for_founders(document, &wanted);
   if (context.options.json) {
@@ -332,7 +321,7 @@ CommandResult gather_offers(const Context& context, const GatherArguments& argum
                 << " to all participants. Each participant must check it against its own offer and\nthe agreed "
                    "template with `kimberlite network check`.\n";
   }
-  print_founding_warnings(context, warnings);
+  print_founding_warnings(context.err, warnings);
   return ExitCode::kOk;
 }
 
@@ -398,8 +387,7 @@ Result<GenesisComparison> compare_genesis(const GenesisCheckArguments& arguments
     if (std::ranges::any_of(comparison.fields, [](const std::string& path) { return path.starts_with("prefixes"); }))
       comparison.problems.emplace_back("If another participant offered its own prefix, add its offer with --offer");
   }
-  for (std::size_t index = 0; index < offers.size(); ++index)
-    compare_with_offer(arguments, document, arguments.offers[index], offers[index], comparison);
+  for (const OfferFile& offer : offers) compare_with_offer(arguments, document, offer.file, offer.part, comparison);
   return comparison;
 }
 
@@ -456,7 +444,7 @@ CommandResult check_document(const Context& context, const GenesisCheckArguments
           << "This network has confidential values. After your admission, register your viewing key with\n`kimberlite "
              "key rotate-viewing --as CODE`. Until then, you cannot issue certificates or read their values.\n";
   }
-  print_founding_warnings(context, warnings);
+  print_founding_warnings(context.err, warnings);
   if (comparison.problems.empty()) return ExitCode::kOk;
   Explanation problems("the check failed", absl::StrJoin(comparison.problems, ". ") + ".");
   if (!comparison.contradicts)

@@ -122,14 +122,11 @@ CommandResult make_network(const Context& context, const NewOptions& options, Un
   TRY_ASSIGN(const auto network, as_usage_error(write_network(wanted, options.out, port)));
   if (unstated == UnstatedRules::kReleasedDefault && !wanted.states_rules)
     context.err << "warning: " << default_rules_warning("`network new`", "use `kimberlite network create`") << '\n';
-  for (const std::string& warning : unconnected_warnings(*network.genesis.genesis))
-    context.err << "warning: " << warning << '\n';
+  const v1::Genesis& genesis = *network.genesis.genesis;
+  print_founding_warnings(context.err, unconnected_warnings(genesis));
   // A template that names a list describes the real scheme.
-  if (stated_list != nullptr)
-    for (const std::string& warning : real_trade_warnings(*network.genesis.genesis, stated_list))
-      context.err << "warning: " << warning << '\n';
-  for (const std::string& warning : viewing_key_warnings(*network.genesis.genesis))
-    context.err << "warning: " << warning << '\n';
+  if (stated_list != nullptr) print_founding_warnings(context.err, real_trade_warnings(genesis, stated_list));
+  print_founding_warnings(context.err, viewing_key_warnings(genesis));
   warn_about_outgoing_ports(port, context.err);
   print_network(context, network, options);
   return ExitCode::kOk;

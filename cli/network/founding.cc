@@ -34,19 +34,17 @@ std::uint32_t proof_line_hash(const std::string& public_key) {
   return NoteVerifier{std::string(kProofLineName), PublicKey::from_bytes(public_key).value()}.key_hash();
 }
 
-std::unexpected<Error> invalid_offer(const std::string& file, std::string_view cause, Remedy remedy) {
+std::unexpected<Error> invalid_offer(
+    const std::string& file, std::string_view cause,
+    Remedy remedy = "Ask the participant to create it again with `kimberlite offer`.") {
   return fail(Reason::BAD_REQUEST, file, cause, std::move(remedy));
 }
 
 /// Checks that the offer contains exactly one participant, and otherwise only that participant's prefixes and lots.
 Result<void> check_part(const v1::Genesis& part, const std::string& file) {
-  if (part.participants_size() != 1)
-    return invalid_offer(file, "an offer must contain exactly one participant",
-                         "Ask the participant to create it again with `kimberlite offer`.");
+  if (part.participants_size() != 1) return invalid_offer(file, "an offer must contain exactly one participant");
   const std::string& code = part.participants(0).code();
-  if (part.participants(0).unconnected())
-    return invalid_offer(file, "the offer marks " + code + " as not connected",
-                         "Ask the participant to create it again with `kimberlite offer`.");
+  if (part.participants(0).unconnected()) return invalid_offer(file, "the offer marks " + code + " as not connected");
   v1::Genesis others = part;
   others.clear_participants();
   others.clear_prefixes();
@@ -54,24 +52,13 @@ Result<void> check_part(const v1::Genesis& part, const std::string& file) {
   const bool own = std::ranges::all_of(part.prefixes(), [&](const auto& one) { return one.participant() == code; }) &&
                    std::ranges::all_of(part.lots(), [&](const auto& one) { return one.holder() == code; });
   if (!own || others.ByteSizeLong() > 0)
-    return invalid_offer(file, "the offer may contain only the participant " + code + " and its prefixes and lots",
-                         "Ask the participant to create it again with `kimberlite offer`.");
+    return invalid_offer(file, "the offer may contain only the participant " + code + " and its prefixes and lots");
   return {};
 }
 
-/// Returns pointers to the entries for which `own` returns true, in their original order.
-template <typename Entries, typename Own>
-auto of_party(const Entries& entries, const Own& own) {
-  std::vector<const typename Entries::value_type*> found;
-  for (const auto& entry : entries)
-    if (own(entry)) found.push_back(&entry);
-  return found;
-}
-
-template <typename Entries>
-bool are_equal(const std::vector<const Entries*>& one, const std::vector<const Entries*>& other) {
-  return std::ranges::equal(one, other,
-                            [](const auto* a, const auto* b) { return MessageDifferencer::Equals(*a, *b); });
+/// Returns whether both lists have the same entries for which `own` returns true, in the same order.
+bool have_same_entries(const auto& one, const auto& other, const auto& own) {
+  return std::ranges::equal(one | std::views::filter(own), other | std::views::filter(own), MessageDifferencer::Equals);
 }
 
 /// Checks each offer, and that no two offers have the same node address.
@@ -138,9 +125,7 @@ Result<v1::Genesis> read_exact_offer(std::string_view text, const std::string& f
   TRY(check_part(part, file));
   const v1::GenesisParticipant& participant = part.participants(0);
   const auto root = PublicKey::from_bytes(participant.root_key());
-  if (!root)
-    return invalid_offer(file, "the offer has no root key",
-                         "Ask the participant to create it again with `kimberlite offer`.");
+  if (!root) return invalid_offer(file, "the offer has no root key");
   const auto signers = verify_note(*note, {{.name = participant.code(), .key = *root}});
   const auto viewing_key = signed_viewing_key(*note, *root);
   if (!signers || signers->empty() || !viewing_key)
@@ -285,10 +270,9 @@ std::vector<std::string> differences_from_offer(const v1::Genesis& document, con
   add_offer_to(expected, offer, list);
   if (list != nullptr) add_shipped_participants(expected, *list);
   const auto holds = [&](const v1::GenesisLot& lot) { return lot.holder() == own.code(); };
-  if (!are_equal(of_party(document.lots(), holds), of_party(expected.lots(), holds))) fields.emplace_back("lots");
+  if (!have_same_entries(document.lots(), expected.lots(), holds)) fields.emplace_back("lots");
   const auto numbers = [&](const v1::GenesisPrefix& prefix) { return prefix.participant() == own.code(); };
-  if (!are_equal(of_party(document.prefixes(), numbers), of_party(expected.prefixes(), numbers)))
-    fields.emplace_back("prefixes");
+  if (!have_same_entries(document.prefixes(), expected.prefixes(), numbers)) fields.emplace_back("prefixes");
   return fields;
 }
 

@@ -64,6 +64,10 @@ std::string default_choice_warning(const PermanentChoice& choice) {
 
 }  // namespace
 
+void print_founding_warnings(std::ostream& err, const std::vector<std::string>& warnings) {
+  for (const std::string& warning : warnings) err << "warning: " << warning << '\n';
+}
+
 std::vector<std::string> real_trade_warnings(const v1::Genesis& genesis, const ParticipantList* list) {
   if (genesis.clock() == v1::CLOCK_REPLAY) return {};
   std::vector<std::string> warnings;

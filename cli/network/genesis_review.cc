@@ -8,8 +8,8 @@
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 
-#include "cli/network/founding.h"
 #include "cli/network/network_template.h"
 #include "cli/network/participant_list.h"
 #include "cli/network/permanent_choices.h"
@@ -257,14 +257,14 @@ std::vector<FieldDifference> differences_from_defaults(const v1::Genesis& docume
 
 Result<std::vector<FieldDifference>> differences_from_template(const v1::Genesis& document,
                                                                const NetworkTemplate& network_template,
-                                                               const std::vector<v1::Genesis>& offers) {
+                                                               const std::vector<OfferFile>& offers) {
   v1::Genesis expected = *network_template.genesis;
   for (const v1::GenesisParticipant& participant : document.participants()) {
     if (participant.unconnected()) continue;
     const auto offer = std::ranges::find_if(
-        offers, [&](const v1::Genesis& one) { return one.participants(0).code() == participant.code(); });
+        offers, [&](const OfferFile& one) { return one.part.participants(0).code() == participant.code(); });
     add_offer_to(expected,
-                 offer != offers.end() ? *offer : presumed_offer(participant, document, *network_template.genesis),
+                 offer != offers.end() ? offer->part : presumed_offer(participant, document, *network_template.genesis),
                  network_template.list);
   }
   if (network_template.list != nullptr) add_shipped_participants(expected, *network_template.list);
@@ -344,10 +344,7 @@ void print_genesis(const GenesisDocument& document, std::ostream& out) {
 
 std::string grouped_fingerprint(const Digest& chain_id) {
   constexpr std::size_t kDigitsAtOnce = 4;
-  const std::string digits = chain_id.hex();
-  std::vector<std::string> text;
-  for (std::size_t at = 0; at < digits.size(); at += kDigitsAtOnce) text.push_back(digits.substr(at, kDigitsAtOnce));
-  return absl::StrJoin(text, " ");
+  return absl::StrJoin(absl::StrSplit(chain_id.hex(), absl::ByLength(kDigitsAtOnce)), " ");
 }
 
 std::string ungrouped_fingerprint(const std::string& text) {

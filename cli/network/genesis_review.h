@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/network/founding.h"
 #include "cli/network/network_template.h"
 #include "cli/terminal/message_fields.h"
 #include "kimberlite/v1/genesis.pb.h"
@@ -26,7 +27,7 @@ std::vector<FieldDifference> differences_from_defaults(const v1::Genesis& docume
 /// is assumed to have offered no prefix. Fails with BAD_CONFIGURATION if the rebuilt document is invalid.
 Result<std::vector<FieldDifference>> differences_from_template(const v1::Genesis& document,
                                                                const NetworkTemplate& network_template,
-                                                               const std::vector<v1::Genesis>& offers);
+                                                               const std::vector<OfferFile>& offers);
 
 /// Returns a warning if the network starts under an older rules version than the newest, and otherwise "".
 std::string old_rules_warning(const v1::Genesis& genesis);

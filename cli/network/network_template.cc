@@ -60,8 +60,7 @@ json::value to_json(const toml::node& node) {
 }
 
 std::string trader_name(const std::string& code, std::size_t number) {
-  const std::string digits = std::to_string(number);
-  return code + "-TRADER-" + (digits.size() < 2 ? "0" + digits : digits);
+  return absl::StrCat(code, "-TRADER-", absl::Dec(number, absl::kZeroPad2));
 }
 
 json::object holder(const std::string& name) {
@@ -258,9 +257,7 @@ void add_simple_participant(v1::Genesis& genesis, const KnownParticipant& known)
   for (std::size_t number = 1; number <= kSimpleTraders; ++number)
     participant.add_traders()->set_holder(trader_name(code, number));
   participant.add_receipt_policies()->set_policy(v1::RECEIPT_POLICY_AUTHORITY_ONLY);
-  auto& prefix = *genesis.add_prefixes();
-  prefix.set_prefix(code);
-  prefix.set_participant(code);
+  add_prefix(genesis, code, participant);
   auto& lot = *genesis.add_lots();
   lot.set_lot("OPEN-" + code);
   lot.set_holder(code);
