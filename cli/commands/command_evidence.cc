@@ -24,6 +24,7 @@
 #include "kimberlite/v1/event.pb.h"
 #include "proto/base/encoding.h"
 #include "proto/base/printable.h"
+#include "proto/messages/schema.h"
 #include "proto/messages/strict.h"
 #include "proto/validators/epoch_chain.h"
 
@@ -41,21 +42,9 @@ struct EvidenceArguments {
   std::string office;    ///< --body: the office that signs the report
 };
 
-std::string_view kind_name(v1::VoteKind kind) {
-  switch (kind) {
-    case v1::VOTE_KIND_NOTARIZE:
-      return "notarize";
-    case v1::VOTE_KIND_NULLIFY:
-      return "nullify";
-    case v1::VOTE_KIND_FINALIZE:
-      return "finalize";
-    default:
-      return "unknown";
-  }
-}
-
 std::string describe(const v1::Vote& vote) {
-  std::string text(kind_name(vote.kind()));
+  const auto* kind = v1::VoteKind_descriptor()->FindValueByNumber(vote.kind());
+  std::string text = kind == nullptr || vote.kind() == v1::VOTE_KIND_UNSPECIFIED ? "unknown" : value_name(*kind);
   if (!vote.block().empty()) text += " " + to_hex(vote.block()).substr(0, kDigestShown);
   return text;
 }

@@ -4,6 +4,7 @@
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -112,8 +113,7 @@ Result<Query> build_query(const TableOptions& options, std::string_view column) 
   char separator = '?';
   for (const std::string& condition : options.conditions) {
     // Percent-encode the characters that are special in a URL query, so that the value is taken literally.
-    std::string plain;
-    for (const char c : condition) plain += c == '&' ? "%26" : c == '%' ? "%25" : c == '+' ? "%2b" : std::string(1, c);
+    const std::string plain = absl::StrReplaceAll(condition, {{"&", "%26"}, {"%", "%25"}, {"+", "%2b"}});
     target.append(1, std::exchange(separator, '&')).append(plain);
   }
   auto query = tables::parse_query(target);
@@ -172,6 +172,12 @@ void print(const Context& context, std::string_view name, const QueryResult& res
     context.out << "To see what each indicator means, run: kimberlite query indicators\n";
 }
 
+Result<QueryResult> query_about_certificate(const Context& context, const TableOptions& options,
+                                            std::string_view table) {
+  return query_tables(context, {.table = std::string(table), .conditions = {{"number", options.subject}}},
+                      options.file);
+}
+
 /// Fails with NOT_A_PARTICIPANT if the certificate exists but the caller may not read it. Without this check it would
 /// appear to be missing. The check leaks nothing, because anyone may look up whether a certificate is genuine.
 /// Fails with MALFORMED_NUMBER if the subject is no number.
@@ -182,10 +188,7 @@ Result<void> check_certificate_visible(const Context& context, const TableOption
                 options.subject + " is not a certificate number, such as BW-0002601",
                 "If it is a declared lot, list its re-exports with `kimberlite query certificates_sources number=" +
                     options.subject + "`.");
-  Query query;
-  query.table = tables::kCheck;
-  query.conditions.emplace_back("number", options.subject);
-  TRY_ASSIGN(const auto checked, query_tables(context, query, options.file));
+  TRY_ASSIGN(const auto checked, query_about_certificate(context, options, tables::kCheck));
   if (checked.rows.empty() || tables::cell_text(checked, checked.rows.front(), "state").empty()) return {};
   return fail(Reason::NOT_A_PARTICIPANT, options.subject, "this certificate exists, but you are not allowed to read it",
               "Use --read-as to select the key of a participant, or of a trader named on the certificate.");
@@ -195,9 +198,7 @@ Result<void> check_certificate_visible(const Context& context, const TableOption
 /// if it was issued on the ledger, or if the reader sees no such record. Fails with BAD_REQUEST if several records fit.
 Result<std::string> history_subject(const Context& context, const TableOptions& options) {
   // A search finds every short number, but the check refuses one that may have lost a digit.
-  if (!is_certificate_id(options.subject) &&
-      !query_tables(context, {.table = std::string(tables::kCheck), .conditions = {{"number", options.subject}}},
-                    options.file))
+  if (!is_certificate_id(options.subject) && !query_about_certificate(context, options, tables::kCheck))
     return options.subject;
   const auto found = query_tables(
       context, {.table = std::string(tables::kSearch), .conditions = {{"text", options.subject}}}, options.file);
@@ -244,14 +245,11 @@ QueryResult without_unused_columns(QueryResult result) {
                                                 tables::kUncheckedEntries};
   const bool lists_open_duties = std::ranges::count(result.columns, "about") > 0;
   for (std::size_t column = result.columns.size(); column-- > 0;) {
-    const std::string& name = result.columns[column];
+    const std::string name = result.columns[column];
     const bool is_unused =
         std::ranges::any_of(kRareSuffixes, [&](std::string_view suffix) { return name.ends_with(suffix); }) &&
         std::ranges::all_of(result.rows, [&](const auto& row) { return row[column].is_null; });
-    if (!is_unused && !(lists_open_duties && (name == "duty_id" || name == "page"))) continue;
-    const auto offset = static_cast<std::ptrdiff_t>(column);
-    for (auto& row : result.rows) row.erase(row.begin() + offset);
-    result.columns.erase(result.columns.begin() + offset);
+    if (is_unused || (lists_open_duties && (name == "duty_id" || name == "page"))) tables::remove_column(result, name);
   }
   return result;
 }
@@ -393,15 +391,12 @@ Result<void> print_trace(const Context& context, const TableOptions& options, co
   if (options.table != tables::kTrace) return {};
   print(context, tables::kTrace, readable_trace(result), "");
   if (options.offset || !has_vouchers(result)) return {};
-  Query query{.table = std::string(tables::kShares), .conditions = {{"number", options.subject}}};
-  TRY_ASSIGN(const QueryResult shares, query_tables(context, query, options.file));
+  TRY_ASSIGN(const QueryResult shares, query_about_certificate(context, options, tables::kShares));
   context.out << '\n';
   print_shares(context.out, shares);
-  query.table = tables::kCustodyCorrections;
-  TRY_ASSIGN(const QueryResult corrections, query_tables(context, query, options.file));
+  TRY_ASSIGN(const QueryResult corrections, query_about_certificate(context, options, tables::kCustodyCorrections));
   print_chain_corrections(context.out, corrections);
-  query.table = tables::kMiningTrace;
-  TRY_ASSIGN(const QueryResult mining, query_tables(context, query, options.file));
+  TRY_ASSIGN(const QueryResult mining, query_about_certificate(context, options, tables::kMiningTrace));
   if (mining.rows.empty()) return {};
   context.out << "\nRecords of purchase and mining (--mining shows only these):\n";
   print_mining(mining);

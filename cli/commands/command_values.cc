@@ -37,6 +37,7 @@
 #include "proto/base/printable.h"
 #include "proto/messages/schema.h"
 #include "proto/messages/strict.h"
+#include "proto/text/message_json.h"
 #include "proto/text/typed_value.h"
 
 namespace kimberlite::cli {
@@ -209,7 +210,7 @@ Result<CollectedValues> collect_values(const Context& context, const ValueExport
     if (!record.last_correction().empty()) last_corrections.push_back(record.last_correction());
     return added.has_value();
   };
-  if (!keys.empty()) TRY(fetch_proven_records(config, genesis, context.timeout_ms(), keys, collect));
+  TRY(fetch_proven_records(config, genesis, context.timeout_ms(), keys, collect));
   TRY(added);
   for (const std::string& id : last_corrections)
     TRY(collect_corrections(context, config, genesis, arguments, id, reader, collected));
@@ -311,12 +312,10 @@ json::array exported_rows(const std::vector<ExportedCertificate>& certificates) 
 /// Formats a field of exported_rows(). Goods lines have the form CODE:CARATS:USD.
 std::string exported_cell(const json::value& value) {
   if (value.is_null()) return "";
-  if (value.is_string()) return std::string(value.get_string());
-  if (!value.is_array()) return json::serialize(value);
+  if (!value.is_array()) return json_text(value);
   std::vector<std::string> lines;
   for (const json::value& line : value.get_array())
-    lines.push_back(absl::StrCat(line.at("hs").get_string().c_str(), ":", line.at("carats").get_string().c_str(), ":",
-                                 line.at("usd").get_string().c_str()));
+    lines.push_back(json_text(line.at("hs")) + ":" + json_text(line.at("carats")) + ":" + json_text(line.at("usd")));
   return absl::StrJoin(lines, " ");
 }
 

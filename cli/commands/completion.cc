@@ -1,6 +1,7 @@
 #include "cli/commands/completion.h"
 
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <string_view>
@@ -13,17 +14,13 @@ namespace {
 /// A command, identified by its path such as "keys new", with its subcommands and options.
 struct Node {
   std::string path;
-  std::string help;
   std::vector<const CLI::App*> commands;
   std::vector<const CLI::Option*> options;
 };
 
 void collect(const CLI::App& app, const std::string& path, std::vector<Node>& nodes) {
-  Node node{.path = path, .help = app.get_description(), .commands = {}, .options = {}};
-  for (const CLI::App* command : app.get_subcommands([](const CLI::App* one) { return !one->get_group().empty(); }))
-    node.commands.push_back(command);
-  for (const CLI::Option* option : app.get_options())
-    if (!option->get_lnames().empty()) node.options.push_back(option);
+  const Node node{path, app.get_subcommands([](const CLI::App* one) { return !one->get_group().empty(); }),
+                  app.get_options([](const CLI::Option* one) { return !one->get_lnames().empty(); })};
   nodes.push_back(node);
   for (const CLI::App* command : node.commands)
     collect(*command, path.empty() ? command->get_name() : path + " " + command->get_name(), nodes);
@@ -98,10 +95,8 @@ std::string bash_script(const std::vector<Node>& nodes) {
   return script;
 }
 
-std::string quoted_help(std::string_view help) {
-  std::string text;
-  for (const char c : help) text += c == '\'' ? std::string("\\'") : std::string(1, c);
-  return "'" + text + "'";
+std::string quoted_help(const std::string& help) {
+  return "'" + absl::StrReplaceAll(help, {{"'", "\\'"}}) + "'";
 }
 
 std::string fish_script(const std::vector<Node>& nodes) {

@@ -20,7 +20,6 @@ std::string describe_readers(v1::DocumentAudience audience,
 }
 
 std::string describe_review_report(const v1::DocumentRecord& record) {
-  if (record.review().empty()) return "";
   const std::string report = absl::StrCat("This file is the published report of the review ", record.review(), " of ",
                                           record.reviewed(), ". ");
   if (record.review_signers().empty())

@@ -11,7 +11,7 @@ namespace kimberlite::cli {
 /// Returns who may read a document, such as "participants, and also WDC".
 std::string describe_readers(v1::DocumentAudience audience,
                              const google::protobuf::RepeatedPtrField<std::string>& readers);
-/// Returns the sentences that name a report's review and signers, or "" if the document names no review.
+/// Returns the sentences that name a report's review and signers. REQUIRES: the document names a review.
 std::string describe_review_report(const v1::DocumentRecord& record);
 /// Returns the time and cause of the withdrawal, without a full stop. REQUIRES: the document is withdrawn.
 std::string describe_withdrawal(const v1::DocumentRecord& record);

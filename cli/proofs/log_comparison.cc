@@ -19,6 +19,7 @@
 #include "cli/witness/log_location.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/json_object.h"
+#include "proto/base/wall_clock.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/log/cosignatures.h"
 
@@ -125,7 +126,7 @@ class FileComparer {
         return check_signers_not_retired(newer, log);
       });
     Progress progress(context_.err, "log entries", log.checkpoint.size.value, Progress::stderr_is_terminal());
-    return records_from_mirror(reader, file_, log, [&](std::uint64_t done, std::uint64_t) { progress.update(done); });
+    return records_from_mirror(reader, file_, log, progress.callback());
   }
 
   /// Returns why the source may lack the newest blocks, or an empty explanation.
@@ -184,7 +185,7 @@ LogComparison compare_file_with_log(const Context& context, const VerifiedFile& 
 }
 
 Explanation describe_old_log(const GenesisDocument& genesis, TimeMs last_block_time) {
-  const std::chrono::milliseconds age{absl::ToUnixMillis(absl::Now()) - last_block_time.value};
+  const std::chrono::milliseconds age{wall_clock_now().value - last_block_time.value};
   if (age <= kComparedLogAgeMax || genesis.genesis->clock() == v1::CLOCK_REPLAY) return {};
   return {"that log is more than a day old by this computer's clock", "Update the mirror, or try another node."};
 }

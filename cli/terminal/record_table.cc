@@ -1,5 +1,7 @@
 #include "cli/terminal/record_table.h"
 
+#include <absl/strings/str_split.h>
+
 #include <algorithm>
 
 #include "cli/terminal/display_names.h"
@@ -73,17 +75,12 @@ std::string header_of(std::string_view field, std::string_view heading) {
 
 /// Parses a column list such as "exporter: from, carats", whose items are "field" or "field: heading". A field in
 /// braces selects the id in the record's key.
-std::vector<RecordColumn> columns_of(std::string_view text) {
-  constexpr std::string_view kNext = ", ";
-  constexpr std::string_view kHeading = ": ";
+std::vector<RecordColumn> columns_of(const std::string& text) {
   std::vector<RecordColumn> columns;
-  while (!text.empty()) {
-    const std::string_view column = text.substr(0, text.find(kNext));
-    text.remove_prefix(std::min(text.size(), column.size() + kNext.size()));
-    const std::size_t colon = column.find(kHeading);
-    const std::string_view field = column.substr(0, colon);
-    const std::string_view heading = colon == std::string_view::npos ? field : column.substr(colon + kHeading.size());
-    columns.push_back({header_of(field, heading), field.starts_with('{') ? "" : std::string(field)});
+  for (const auto column : absl::StrSplit(text, ", ", absl::SkipEmpty())) {
+    const std::vector<std::string> parts = absl::StrSplit(column, absl::MaxSplits(": ", 1));
+    const std::string& field = parts.front();
+    columns.push_back({header_of(field, parts.back()), field.starts_with('{') ? "" : field});
   }
   return columns;
 }
