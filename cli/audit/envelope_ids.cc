@@ -1,6 +1,5 @@
 #include "cli/audit/envelope_ids.h"
 
-#include <algorithm>
 #include <cstddef>
 #include <string_view>
 

@@ -1,7 +1,6 @@
 #include "cli/audit/replay.h"
 
 #include <algorithm>
-#include <memory>
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/state.pb.h"

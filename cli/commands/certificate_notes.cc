@@ -7,7 +7,6 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/facts/concerns/certificate_steps.h"
 #include "node/facts/phase.h"
 #include "proto/base/civil_time.h"
 

@@ -1,11 +1,8 @@
 // The commands `audit` and `mirror`, which verify or copy a whole log from a node or a folder, and `log-keys` and
 // `log-policy`, which print what other transparency-log clients need to follow the log.
-#include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
-#include <absl/strings/str_replace.h>
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <boost/json.hpp>
 #include <filesystem>
 #include <functional>

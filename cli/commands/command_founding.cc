@@ -39,7 +39,6 @@
 #include "proto/log/signed_note.h"
 #include "proto/messages/file_kind.h"
 #include "proto/rules_features.h"
-#include "proto/text/typed_value.h"
 
 namespace kimberlite::cli {
 

@@ -15,7 +15,6 @@
 #include "cli/home/passphrase.h"
 #include "cli/home/token_key.h"
 #include "cli/home/viewing_keys.h"
-#include "cli/home/wallet.h"
 #include "cli/nodes/any_node.h"
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"

@@ -19,7 +19,6 @@
 #include "cli/event/keys/key_rotation.h"
 #include "cli/home/files.h"
 #include "cli/home/viewing_keys.h"
-#include "cli/home/wallet.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/remote_state.h"
 #include "cli/terminal/context.h"

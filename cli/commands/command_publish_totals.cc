@@ -3,13 +3,11 @@
 #include <CLI/CLI.hpp>
 #include <boost/json.hpp>
 #include <string>
-#include <utility>
 
 #include "cli/commands/commands.h"
 #include "cli/event/confirmation.h"
 #include "cli/event/event_submission.h"
 #include "cli/nodes/any_node.h"
-#include "cli/nodes/client.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/table_queries.h"
 #include "cli/nodes/value_reader.h"

@@ -2,7 +2,6 @@
 // tables of a node, or a file written by `audit --sqlite`.
 #include <absl/strings/ascii.h>
 #include <absl/strings/numbers.h>
-#include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_replace.h>
 

@@ -16,7 +16,6 @@
 
 #include "cli/audit/value_export.h"
 #include "cli/commands/commands.h"
-#include "cli/home/files.h"
 #include "cli/nodes/proven_records.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/value_reader.h"

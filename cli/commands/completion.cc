@@ -4,7 +4,6 @@
 #include <absl/strings/str_replace.h>
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <string_view>
 #include <vector>
 
 namespace kimberlite::cli {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <string>
-#include <utility>
 
 #include "kimberlite/v1/consensus.pb.h"
 #include "kimberlite/v1/genesis.pb.h"

@@ -6,7 +6,6 @@
 #include <set>
 #include <string>
 #include <thread>
-#include <utility>
 #include <vector>
 
 #include "cli/home/wallet.h"

@@ -18,7 +18,6 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/facts/concerns/proven_records.h"
 #include "node/tables/named_cells.h"
-#include "proto/base/json_object.h"
 #include "proto/base/printable.h"
 #include "proto/text/message_json.h"
 

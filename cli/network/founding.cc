@@ -8,7 +8,6 @@
 #include <map>
 #include <optional>
 #include <ranges>
-#include <set>
 
 #include "cli/network/participant_list.h"
 #include "proto/base/text_file.h"

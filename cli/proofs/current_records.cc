@@ -14,7 +14,6 @@
 #include "node/facts/state_view.h"
 #include "proto/log/tile_path.h"
 #include "proto/state/outside_signatures.h"
-#include "proto/state/state_reader.h"
 
 namespace kimberlite::cli {
 namespace {

@@ -1,7 +1,6 @@
 #include "cli/proofs/evidence_summary.h"
 
 #include <absl/strings/str_cat.h>
-#include <absl/strings/str_join.h>
 #include <absl/strings/str_replace.h>
 
 #include <algorithm>

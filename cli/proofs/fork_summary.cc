@@ -1,8 +1,5 @@
 #include "cli/proofs/fork_summary.h"
 
-#include <absl/strings/str_cat.h>
-#include <absl/strings/str_join.h>
-
 #include <algorithm>
 #include <boost/json.hpp>
 #include <cstddef>

@@ -1,13 +1,10 @@
 #include "cli/proofs/log_comparison.h"
 
 #include <absl/strings/str_cat.h>
-#include <absl/time/clock.h>
-#include <absl/time/time.h>
 
 #include <algorithm>
 #include <boost/json.hpp>
 #include <chrono>
-#include <memory>
 #include <thread>
 #include <utility>
 

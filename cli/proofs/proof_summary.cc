@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <utility>
 
 #include "cli/certificates/certificate_display.h"
 #include "cli/nodes/unchecked_totals.h"

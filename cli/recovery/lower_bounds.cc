@@ -10,7 +10,6 @@
 #include <utility>
 
 #include "cli/audit/resume_file.h"
-#include "cli/home/files.h"
 #include "cli/home/home.h"
 #include "cli/nodes/tile_source.h"
 #include "cli/witness/tile_fetch.h"

@@ -6,7 +6,6 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include <utility>
 #include <vector>
 
 #include "cli/home/files.h"

@@ -8,7 +8,6 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/roll.pb.h"
