@@ -37,6 +37,7 @@ using google::protobuf::FieldDescriptor;
 
 constexpr std::string_view kCommentEvent = "review.comment";
 constexpr std::string_view kConfidentialOnly = "; only on a network with confidential values";
+constexpr const char* kOnlyParty = "the only party whose keys are in the home folder";
 
 using Submit = std::function<Result<SubmittedEvent>(EventSession& session)>;
 
@@ -295,6 +296,12 @@ void add_send_options(CLI::App& command, EventArguments& arguments, bool depends
       ->needs(save);
 }
 
+void add_party_option(CLI::App& command, EventArguments& arguments, const std::string& default_party) {
+  command
+      .add_option("--as", arguments.party, "Code of the party that signs, such as BW (default: " + default_party + ")")
+      ->type_name("CODE");
+}
+
 void add_move_option(CLI::App& command, EventArguments& arguments) {
   command.add_flag("--move-write-offs", arguments.moves_write_offs,
                    "If allocated write-offs took the carats that this event needs, move them to other lots");
@@ -456,15 +463,8 @@ void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
       ->add_option(is_document ? "FILE" : absl::AsciiStrToUpper(json_name(*verb.first)), arguments->first,
                    is_document ? document_help : argument_help(*verb.first))
       ->required();
-  const bool named = needs_signing_party(verb);
-  const std::string default_party =
-      is_document ? "the only party whose keys are in the home folder" : "the party responsible for this event";
-  command
-      ->add_option(
-          "--as", arguments->party,
-          std::string("Code of the party that signs, such as BW") + (named ? "" : " (default: " + default_party + ")"))
-      ->type_name("CODE")
-      ->required(named);
+  add_party_option(*command, *arguments,
+                   needs_signing_party(verb) ? kOnlyParty : "the party responsible for this event");
   add_holder_option(*command, verb, arguments->holder);
   for (const EventOption& option : verb.options) add_option(*command, option, *arguments);
   if (verb.group == kCorrectionGroup || verb.event->name == "ban.amend") add_clear_option(*command, verb, *arguments);
@@ -534,8 +534,7 @@ void add_carry_out(CLI::App& app, Context& context) {
   const auto arguments = std::make_shared<EventArguments>();
   command->add_option("ID", arguments->first, "Id of the adopted motion")->required();
   command->add_option("--as", arguments->party, "Code of the participant that signs. Any participant may do so")
-      ->type_name("CODE")
-      ->required();
+      ->type_name("CODE");
   add_send_options(*command, *arguments);
   context.on_run(*command, [&context, arguments] { return submit_one(context, carry_out_motion, *arguments); });
 }
@@ -557,8 +556,7 @@ void add_event_commands(CLI::App& app, Context& context, const std::function<boo
   send->add_option("EVENT", arguments->raw,
                    "The event as a JSON object, with its name in the field \"action\", or the path of a signed file")
       ->required();
-  send->add_option("--as", arguments->party, "Code of the party that signs (default: the event's \"actor\" field)")
-      ->type_name("CODE");
+  add_party_option(*send, *arguments, std::string("the event's \"actor\" field, or ") + kOnlyParty);
   send->add_option("--office,--body", arguments->holder, "Office or trader that signs")->type_name("NAME");
   add_move_option(*send, *arguments);
   add_send_options(*send, *arguments);

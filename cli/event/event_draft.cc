@@ -67,7 +67,7 @@ Result<void> settle_correction(EventSession& session, EventDraft& draft) {
     return fail(Reason::NOT_YET_IN_FORCE, std::string(event_name(draft.event)),
                 remedies_without_corrections(session.rules_version));
   if (needs_correction_key(draft.event)) return {};
-  if (draft.party.empty()) return std::unexpected(party_needed());
+  TRY_ASSIGN(draft.party, session.signers().named_or_only_party(draft.party));
   const auto finish = [&](const prepare::LedgerView& view) -> Result<void> {
     if (v1::CorrectSign sign; draft.event.other().UnpackTo(&sign) &&
                               !ledger::Transaction(view.stored).find<v1::CorrectionRecord>(sign.id())) {
@@ -119,14 +119,15 @@ Result<EventDraft> draft_of_verb(EventSession& session, const EventVerb& verb) {
   TRY(session.attachments.open(arguments.attach, document_arguments(verb, arguments)));
   TRY(resolve_first_argument(session, verb));
   const bool proposes = !arguments.proposal.motion.empty();
-  if (proposes && arguments.party.empty() && !is_about_certificate(verb))
-    return fail(Reason::BAD_REQUEST, "--as", "a motion needs a proposer", "Name the proposing participant with --as.");
+  if (needs_signing_party(verb) || (proposes && !is_about_certificate(verb))) {
+    TRY_ASSIGN(auto party, session.signers().named_or_only_party(arguments.party));
+    arguments.party = std::move(party);
+  }
 
   if (const Result<void> connected = session.connect(); !connected) {
     // A missing --as is a usage error even without a node, unless the ledger would have named the party.
     const v1::EventOption& option = *verb.event->option;
-    if (option.signed_by() == v1::EventOption::OWN_KEY ||
-        (option.on() != "certificate/{number}" && option.signed_by() != v1::EventOption::CHAIR))
+    if (option.on() != "certificate/{number}" && option.signed_by() != v1::EventOption::CHAIR)
       TRY(party_of_verb(session, *verb.event));
     return std::unexpected(connected.error());
   }
@@ -151,7 +152,7 @@ Result<EventDraft> draft_of_json(EventSession& session, const boost::json::objec
   TRY_ASSIGN(v1::Event event, event_from_json(typed));
   EventDraft draft{std::move(event), typed, session.arguments.party};
   if (draft.party.empty()) draft.party = text_at(typed, "actor");
-  if (draft.party.empty()) return std::unexpected(party_needed());
+  TRY_ASSIGN(draft.party, session.signers().named_or_only_party(draft.party));
   TRY(session.connect());
   const auto signer = session.signers().party_of_command(*event_kind_named(event_name(draft.event)),
                                                          event_certificate_number(draft.event),

@@ -104,8 +104,9 @@ Result<Signer> key_of_draft(EventSession& session, const EventDraft& draft) {
   if (signer || signer.error().reason != Reason::BAD_REQUEST || session.wallet.has_key(draft.party)) return signer;
   // The user has probably chosen the wrong party.
   if (const std::string held = absl::StrJoin(session.wallet.parties(), ", "); !held.empty())
-    signer.error().message.add_remedy("This event must be signed by " + draft.party +
-                                      ", but the home folder has keys only for " + held + ".");
+    signer.error().message.add_remedy("The command would sign for " + draft.party +
+                                      ", but the home folder has keys only for " + held +
+                                      ". Name the signing party with --as.");
   return signer;
 }
 

@@ -141,7 +141,7 @@ bool is_about_certificate(const EventVerb& verb) {
 }
 
 bool needs_signing_party(const EventVerb& verb) {
-  if (verb.group == kDocumentGroup) return false;
+  if (verb.group == kDocumentGroup) return true;
   const v1::EventOption::Signer signer = verb.event->option->signed_by();
   // An office's party follows from a certificate number or a record's id, but not from a public key or a kind.
   const bool by_unknown_office =

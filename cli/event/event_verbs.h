@@ -12,7 +12,7 @@ namespace kimberlite::cli {
 
 /// The command for this event takes a file, from which it derives the digest, the size and the type.
 inline constexpr std::string_view kDocumentAddEvent = "document.add";
-/// The group of commands whose default signer is the only party that has keys in the home folder.
+/// The group of commands that add and withdraw documents.
 inline constexpr std::string_view kDocumentGroup = "document";
 /// The group of commands that propose, sign and reject corrections.
 inline constexpr std::string_view kCorrectionGroup = "correct";
@@ -42,7 +42,7 @@ struct EventVerb {
 
 /// Returns whether the command's first argument is the number of a certificate on the ledger.
 bool is_about_certificate(const EventVerb& verb);
-/// Returns whether the command needs --as, because the event does not imply who signs it.
+/// Returns whether the event does not imply who signs it, so that a home folder with several parties needs --as.
 bool needs_signing_party(const EventVerb& verb);
 /// Returns whether an office may sign the event under any rules version.
 bool office_may_sign(const EventKind& event);

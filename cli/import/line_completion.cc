@@ -23,7 +23,8 @@ void complete_lines(ImportFile& file, const GenesisDocument& genesis, const std:
   for (registers::ImportLine& line : file.lines) {
     if (!line.event || !line.actor.empty() || !default_actor.empty()) continue;
     line.actor = signers.party_of_line(*line.event);
-    if (event_kind_named(event_name(*line.event))->option->signed_by() != v1::EventOption::EXPORTING_BODY) continue;
+    const EventKind& kind = *event_kind_named(event_name(*line.event));
+    if (kind.option->signed_by() != v1::EventOption::EXPORTING_BODY || kind.certificate_number_fields.empty()) continue;
     const std::string number = event_certificate_number(*line.event);
     if (!is_certificate_id(number) && !line.fault)
       line.fault = Error{Reason::MALFORMED_NUMBER, "number", invalid_number_message(number)};

@@ -134,14 +134,23 @@ Error party_needed(const std::string& cause) {
   return {Reason::BAD_REQUEST, "--as", cause, "Name the signing party with --as."};
 }
 
+Result<std::string> Signers::named_or_only_party(const std::string& named) const {
+  if (!named.empty()) return named;
+  if (held_.size() == 1) return held_.front();
+  return std::unexpected(party_needed("the home folder does not have the keys of exactly one party"));
+}
+
 std::string Signers::party_of_line(const v1::Event& event) const {
-  if (event_kind_named(event_name(event))->option->signed_by() == v1::EventOption::EXPORTING_BODY)
-    return exporter_of(genesis_, event_certificate_number(event));
-  return held_.size() == 1 ? held_.front() : "";
+  const std::string number = event_certificate_number(event);
+  if (!number.empty() && event_kind_named(event_name(event))->option->signed_by() == v1::EventOption::EXPORTING_BODY)
+    return exporter_of(genesis_, number);
+  return named_or_only_party().value_or("");
 }
 
 Result<CertificateSigner> Signers::party_of_command(const EventKind& kind, const std::string& subject,
-                                                    const SignerHints& hints, const std::string& trader) {
+                                                    SignerHints hints, const std::string& trader) {
+  if (kind.option->signed_by() == v1::EventOption::ANY_BODY && !prepare::is_correct_event(kind.name))
+    hints.party = named_or_only_party(hints.party).value_or("");
   const bool has_record =
       kind.option->on() == "certificate/{number}" && kind.option->signed_by() != v1::EventOption::OWN_KEY;
   const SignerRequest request{subject, hints.party, held_};
@@ -168,16 +177,15 @@ Result<std::string> Signers::party_by_role(const EventKind& kind, const std::str
   if (!hints.party.empty() || prepare::is_correct_event(kind.name)) return hints.party;
   if (role == Option::CLOCK) return "CLOCK";
   if (role == Option::CHAIR) return chair(kind, hints.ledger_time);
-  if (kind.name.starts_with("document.")) {
-    if (held_.size() == 1) return held_.front();
-    return std::unexpected(party_needed("the home folder does not have the keys of exactly one party"));
-  }
+  // `key replace` needs --as to recognize that it is run again.
+  if (role == Option::SEALED_KEY) return std::unexpected(party_needed());
   if (role != Option::EXPORTING_BODY && role != Option::ANY_BODY && role != Option::TRADER)
-    return std::unexpected(party_needed());
+    return named_or_only_party();
   std::string exporter = exporter_of(genesis_, subject);
   const auto assigned_later = [&](const StateReader& state) { return prefix_holder_now(state, subject); };
   if (exporter.empty() && ledger_ != nullptr) exporter = ledger_->read_stored("", assigned_later).value_or("");
   if (!exporter.empty()) return exporter;
+  if (!is_certificate_id(subject)) return named_or_only_party();
   return fail(Reason::BAD_REQUEST, subject, "the prefix of this number is not assigned to any participant",
               "Check the number, or name the signing party with --as.");
 }

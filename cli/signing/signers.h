@@ -39,13 +39,15 @@ class Signers {
   Signers(Wallet& wallet, const GenesisDocument& genesis, CachedLedger* ledger)
       : wallet_(wallet), genesis_(genesis), ledger_(ledger) {}
 
+  /// Returns `named`, or if that is empty the only party that has keys in the home folder. Fails with BAD_REQUEST.
+  [[nodiscard]] Result<std::string> named_or_only_party(const std::string& named = {}) const;
   /// Returns the party of a file's line that names none, or "". It asks no node, so a file always has the same signers.
   [[nodiscard]] std::string party_of_line(const v1::Event& event) const;
   /// Returns the party of a command, and the id that its first argument `subject` means. The party is empty for a
   /// correction whose key decides it. `trader` is the importing trader of a new record. Fails as
   /// find_certificate_signer() and the nodes do, or with BAD_REQUEST if the choice needs --as.
-  Result<CertificateSigner> party_of_command(const EventKind& kind, const std::string& subject,
-                                             const SignerHints& hints, const std::string& trader = {});
+  Result<CertificateSigner> party_of_command(const EventKind& kind, const std::string& subject, SignerHints hints,
+                                             const std::string& trader = {});
   /// Returns the key. Reads the ledger only for a correction, or for an event that a certificate's importer can sign.
   /// If an office signs and `holder` is empty, the first of these offices is used:
   /// - the office that the event names;

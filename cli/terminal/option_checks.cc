@@ -1,5 +1,7 @@
 #include "cli/terminal/option_checks.h"
 
+#include <absl/strings/ascii.h>
+
 #include <CLI/CLI.hpp>
 #include <cstdint>
 #include <optional>
@@ -9,6 +11,7 @@
 #include "proto/base/host_port.h"
 #include "proto/base/utf8.h"
 #include "proto/base/whole_number.h"
+#include "proto/text/countries.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -22,6 +25,13 @@ std::optional<std::uint64_t> decimal(std::string_view text) {
 std::string check_nonempty_utf8(const std::string& text) {
   if (text.empty()) return "the value is empty. Give a value, or omit the option.";
   return is_utf8(text) ? "" : "the value is not valid UTF-8";
+}
+
+/// Leaves a code unchanged, because an observer's code may also be a country's three-letter code.
+std::string typed_party(const std::string& text) {
+  if (is_party_code(text) || !is_utf8(text)) return text;
+  const auto country = country_of(text, {});
+  return country ? country->code : absl::AsciiStrToUpper(text);
 }
 
 }  // namespace
@@ -44,6 +54,7 @@ void add_party_option(CLI::App& command, std::string& party, const std::string& 
 
 void check_all_values(CLI::App& app) {
   for (CLI::Option* option : app.get_options()) option->check(check_nonempty_utf8);
+  if (CLI::Option* party = app.get_option_no_throw("--as")) party->transform(typed_party);
   for (CLI::App* command : app.get_subcommands({})) check_all_values(*command);
 }
 

@@ -19,7 +19,7 @@ void add_tables_option(CLI::App& command, std::string& file);
 void add_party_option(CLI::App& command, std::string& party, const std::string& help);
 
 /// Makes every option of every command reject values that are empty or not UTF-8. Otherwise an unset shell variable
-/// would be treated as an omitted option.
+/// would be treated as an omitted option. Also lets --as take a country's name, or a code in lower case.
 void check_all_values(CLI::App& app);
 
 /// CLI11 validator for a decimal integer of at least `least`. Returns an error message, or "" if the text is valid.

@@ -12,6 +12,7 @@ import datetime
 import functools
 import json
 import pathlib
+import shutil
 import subprocess
 import sys
 import tomllib
@@ -263,10 +264,39 @@ def faults_after_stop(console):
             yield f"a re-export of held goods, with batch = {is_batch}: {entry}"
 
 
+def at_office(*arguments):
+    """Runs a command without --as, in a home folder that has only India's keys."""
+    office = home.parent / "office"
+    if not office.exists():
+        shutil.copytree(home / "keys" / "IN", office / "keys" / "IN")
+        for name in "genesis.json", "client.toml":
+            shutil.copy(home / name, office)
+    command = [kimberlite, "--home", office, *arguments]
+    return subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True)
+
+
+def faults_of_signers():
+    for command in (
+        "stock write-off polished --carats 1 --trader IN-TRADER-01 --allocated --write-off-date 2027-01-04",
+        "cert report-duplicate BW-0000001 --found Mumbai",
+        "incident BW-0000900 --kind FORGED_CERTIFICATE --claimed-exporter BW --goods SEIZED",
+        'send {"action":"cert.arrive","number":"BW-0000001"}',
+        "arrive BW-0000001 --as in",
+        "arrive BW-0000001 --as India",
+    ):
+        if (result := at_office(*command.split(), "--dry-run")).returncode != 0:
+            yield f"{command}: {result.stderr}"
+    licence = {"action": "licence.grant", "id": "IN-L-1", "kind": "buyer", "holder": "IN-TRADER-01"}
+    events = list_of(write_off(write_off_date="2027-01-04"), licence | {"until_date": "2027-12-31"})
+    if (result := at_office("import", events, "--check")).returncode != 0:
+        yield f"an import without --as: {result.stdout}"
+
+
 status, report = run("import", list_of(*(event for case in CASES for event in case.history)))
 assert status == 0, report
 with contextlib.ExitStack() as stack:
     console = Console(stack, kimberlite, home, "IN-OFFICE")
     faults = [f"{case.name}: {fault}" for case in CASES for fault in faults_of(case, console)]
     faults += faults_after_stop(console)
+faults += faults_of_signers()
 sys.exit("\n".join(faults) or None)
