@@ -8,10 +8,12 @@
 #include <boost/json.hpp>
 #include <functional>
 #include <memory>
+#include <sstream>
 
 #include "cli/commands/command_documents.h"
 #include "cli/commands/commands.h"
 #include "cli/commands/event_groups.h"
+#include "cli/event/confirmation.h"
 #include "cli/event/corrections/correction_listing.h"
 #include "cli/event/event_submission.h"
 #include "cli/event/event_verbs.h"
@@ -216,10 +218,30 @@ bool accepts_several_certificates(const EventVerb& verb) {
          std::ranges::none_of(verb.options, is_certificate_specific);
 }
 
-/// Submits the event for the first certificate and then for each number in `others`. Returns the exit code of the first
+/// Fails if one of the certificates has a stop. None may then be signed, because the shared text of the others could
+/// reveal its price. Leaves all other errors and messages to the submissions.
+Result<void> check_batch(const Context& context, const EventVerb& verb, EventArguments arguments,
+                         const std::vector<std::string>& numbers) {
+  const auto config = load_client_config(context.options);
+  const auto genesis = load_home_genesis(context.options);
+  if (!config || !genesis) return {};
+  std::ostringstream ignored;
+  const Context quiet{context.options, ignored, ignored, {}};
+  arguments.only_reviews = true;
+  for (const std::string& number : numbers) {
+    arguments.first = number;
+    EventSession session(quiet, *config, *genesis, arguments);
+    auto draft = draft_of_verb(session, verb);
+    const auto reviewed = draft ? sign_draft(session, *draft) : std::unexpected(draft.error());
+    if (!reviewed && reviewed.error().field == kNumbersArgument) return std::unexpected(reviewed.error());
+  }
+  return {};
+}
+
+/// Submits the event for the first certificate and then for each of `numbers`. Returns the exit code of the first
 /// failure. Continues after a failure, unless a hardware token has rejected its PIN.
 CommandResult submit_all(const Context& context, const EventVerb& verb, EventArguments arguments,
-                         const std::vector<std::string>& others) {
+                         std::vector<std::string> numbers) {
   if (verb.event->name == kReplaceEvent) {
     TRY(check_review_arguments(context, arguments.key_review));
     if (const auto resumed = resume_key_replacement(context, arguments)) return *resumed;
@@ -228,12 +250,15 @@ CommandResult submit_all(const Context& context, const EventVerb& verb, EventArg
     TRY_ASSIGN(auto draft, draft_of_verb(session, verb));
     return submit_draft(session, std::move(draft));
   };
-  ExitCode code = submit_one(context, submit, arguments);
-  for (const std::string& number : others) {
-    if (!check_no_pin_rejected()) break;
+  numbers.insert(numbers.begin(), arguments.first);
+  arguments.is_batch = numbers.size() > 1 && (arguments.yes || context.options.json || !can_ask(context));
+  if (arguments.is_batch) TRY(as_usage_error(check_batch(context, verb, arguments, numbers)));
+  ExitCode code = ExitCode::kOk;
+  for (const std::string& number : numbers) {
     arguments.first = number;
     const ExitCode next = submit_one(context, submit, arguments);
     if (code == ExitCode::kOk) code = next;
+    if (!check_no_pin_rejected()) break;
   }
   return code;
 }
@@ -502,7 +527,7 @@ void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
   const auto others = std::make_shared<std::vector<std::string>>();
   if (accepts_several_certificates(verb))
     command
-        ->add_option("NUMBERS", *others,
+        ->add_option(kNumbersArgument, *others,
                      "More certificate numbers; the command submits the same event for each certificate")
         ->excludes(command->get_option("--save"));
   const auto submit = [&context, &verb, arguments, others] {

@@ -44,6 +44,8 @@ struct EventArguments {
   std::vector<std::string> cleared = {};      ///< --clear: options, without their dashes
   AttachOptions attach = {};                  ///< --audience, --reader and --no-readers
   bool moves_write_offs = false;              ///< --move-write-offs
+  bool is_batch = false;                      ///< whether the command has several numbers, and nobody confirms each
+  bool only_reviews = false;                  ///< If set, sign_draft() makes no envelope.
 };
 
 }  // namespace kimberlite::cli

@@ -164,6 +164,19 @@ Result<v1::Event> void_replaced_record(EventSession& session, SignedEvent& recor
   return make_event(voiding);
 }
 
+/// Fails if the event has a stop, unless it is refused anyway.
+Result<void> check_not_stopped(CommandPreparer& command) {
+  const prepare::Review& review = command.subject.review;
+  if (review.advice.stops.empty() || review.refusal) return {};
+  std::optional<Error> refusal;
+  command.find_move(refusal);
+  if (refusal) return {};
+  const std::string number = event_certificate_number(review.event);
+  return fail(Reason::WRONG_STATE, kNumbersArgument, number + " needs a decision of its own",
+              absl::StrJoin(prepare::describe_stops(review.advice), " ") + " Run the command without " + number +
+                  ", and then for that number alone.");
+}
+
 /// Sets the review and the event to sign. Returns the events that must precede it in its envelope.
 Result<std::vector<v1::Event>> review_draft(EventSession& session, const EventDraft& draft, const Signer& signer,
                                             std::span<const v1::Event> documents, SignedEvent& result) {
@@ -180,12 +193,18 @@ Result<std::vector<v1::Event>> review_draft(EventSession& session, const EventDr
                                .day = local_civil_day(),
                                .party = signer.party,
                                .happens_today = session.arguments.save.empty()};
-  prepare::Intention intention{prepare::Way::kCommand, draft.event, draft.typed, office,
-                               std::string(result.key.view())};
-  intention.documents = documents;
+  const bool is_batch = session.arguments.is_batch;
+  const prepare::Intention intention{.way = is_batch ? prepare::Way::kBatch : prepare::Way::kCommand,
+                                     .event = draft.event,
+                                     .typed = draft.typed,
+                                     .office = office,
+                                     .public_key = std::string(result.key.view()),
+                                     .is_of_register = is_batch,  // One --cause covers all numbers.
+                                     .documents = documents};
   TRY_ASSIGN(result.review, command.read([&](const auto& view) { return command.preparer.review(view, intention); }));
   if (!session.status) TRY(check_signable_offline(session.genesis, draft, result.review.event));
   TRY(encrypt_reviewed(session, draft.typed, result));
+  if (is_batch) TRY(check_not_stopped(command));
 
   const bool may_move =
       session.arguments.moves_write_offs || (can_move_write_offs(event_name(draft.event)) && session.asks());
@@ -221,7 +240,7 @@ Result<SignedEvent> sign_draft(EventSession& session, EventDraft& draft) {
   TRY_ASSIGN(const auto documents, session.attachments.prepare(signer, network, event));
   SignedEvent result{.party = signer.party, .key = signer.key->public_key(), .event = event};
   TRY_ASSIGN(auto events, review_draft(session, draft, signer, documents, result));
-  if (result.review.refusal) return result;
+  if (result.review.refusal || session.arguments.only_reviews) return result;
   events.push_back(result.event);
   events.insert(events.end(), documents.begin(), documents.end());
   result.envelope = sign_events(session.genesis.chain_id, signer, events,

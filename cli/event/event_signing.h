@@ -16,6 +16,9 @@
 
 namespace kimberlite::cli {
 
+/// The argument with further certificates, and the field of the error for one that needs its own decision.
+inline constexpr const char* kNumbersArgument = "NUMBERS";
+
 struct SignedEvent {
   std::string party;
   PublicKey key;
@@ -33,7 +36,7 @@ struct SignedEvent {
 
 /// Completes and signs the draft. If allocated write-offs block it, the envelope moves them first, provided that the
 /// user has allowed that or will be asked. Fails with the errors of the key, the nodes and the encryption. Offline,
-/// fails with UNAVAILABLE if a field needs the ledger.
+/// fails with UNAVAILABLE if a field needs the ledger. In a batch, fails with WRONG_STATE for a stop.
 Result<SignedEvent> sign_draft(EventSession& session, EventDraft& draft);
 
 /// Sets the review of an event from a file. Fails with the errors of the nodes.

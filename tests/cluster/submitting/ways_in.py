@@ -292,6 +292,22 @@ def faults_of_signers():
         yield f"an import without --as: {result.stdout}"
 
 
+def faults_of_several_numbers():
+    """One stop keeps all numbers back, but a refusal by the rules concerns only its own."""
+    for verb, number, cause, wanted in (
+        ("confirm", "BW-0000003", "paper", 2),
+        ("confirm", "NA-0000004", "paper", 2),
+        ("confirm", "BW-0000005", "paper", 2),
+        ("confirm", "NA-0000005", "paper", 2),
+        ("hold", "BW-0000004", "invoice of USD 48250", 2),
+        ("hold", "BW-0000004", "inspection", 0),
+        ("confirm", "BW-0000002", "paper", 1),
+    ):
+        result = at_office(verb, "BW-0000001", number, "--cause", cause, "--dry-run")
+        if result.returncode != wanted or ("would accept" in result.stdout) == ("of its own" in result.stderr):
+            yield f"{verb} with {number}: exit status {result.returncode}, {result.stdout} {result.stderr}"
+
+
 status, report = run("import", list_of(*(event for case in CASES for event in case.history)))
 assert status == 0, report
 with contextlib.ExitStack() as stack:
@@ -299,4 +315,5 @@ with contextlib.ExitStack() as stack:
     faults = [f"{case.name}: {fault}" for case in CASES for fault in faults_of(case, console)]
     faults += faults_after_stop(console)
 faults += faults_of_signers()
+faults += faults_of_several_numbers()
 sys.exit("\n".join(faults) or None)
