@@ -19,6 +19,7 @@
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/empty_field.h"
 #include "node/prepare/warnings/trader_warnings.h"
+#include "proto/base/json_object.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/messages/binary_file.h"
 #include "proto/messages/envelope.h"
@@ -34,6 +35,9 @@ Result<EnvelopePtr> read_transaction_file(const std::string& file, const Digest&
     return fail(Reason::BAD_REQUEST, "EVENT", "this is neither a JSON object nor an existing file",
                 "Give an event in JSON, or a file that --save wrote.");
   TRY(content);
+  if (const auto object = parse_object(*content, file); object && object->contains("action"))
+    return fail(Reason::MALFORMED, file, "this file has an event in JSON, and not a signed one",
+                "Give the JSON text in place of the file's name.");
   TRY_ASSIGN(const auto bytes,
              explain_wrong_file(restore_binary_file(*content, file), *content, FileKind::kTransaction, file));
   auto envelope = open_envelope(bytes, chain_id);

@@ -163,7 +163,10 @@ ExitCode print_submission_result(EventSession& session, const SubmittedEvent& su
     context.out << object << '\n';
   }
   if (verdict.refusal) {
-    const Error error = verdict.refusal->error();
+    Error error = verdict.refusal->error();
+    if (error.reason == Reason::MISSING_FIELD && json_field_path(error.field) == "id" &&
+        session.arguments.texts.contains("--id"))
+      error.message.add_remedy("Add it with --id.");
     return context.report(
         Error{error.reason, json_field_path(error.field), refusal_for_terminal(submission, error.message)},
         ExitCode::kRefused);

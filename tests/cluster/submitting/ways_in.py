@@ -308,6 +308,15 @@ def faults_of_several_numbers():
             yield f"{verb} with {number}: exit status {result.returncode}, {result.stdout} {result.stderr}"
 
 
+def faults_of_advice():
+    for arguments, advice in (
+        (["send", list_of(hold("BW-0000001"))], "Give the JSON text"),
+        ("supplement BW-0000021 --carats 40 --usd 18250 --parcels 1".split(), "with --id"),
+    ):
+        if advice not in (message := at_office(*arguments, "--dry-run").stderr):
+            yield f"{arguments[0]}: {message}"
+
+
 status, report = run("import", list_of(*(event for case in CASES for event in case.history)))
 assert status == 0, report
 with contextlib.ExitStack() as stack:
@@ -316,4 +325,5 @@ with contextlib.ExitStack() as stack:
     faults += faults_after_stop(console)
 faults += faults_of_signers()
 faults += faults_of_several_numbers()
+faults += faults_of_advice()
 sys.exit("\n".join(faults) or None)
