@@ -1,5 +1,4 @@
 // The command `due`, which lists the participants' overdue duties. They are a subset of what `kimberlite today` shows.
-#include <absl/strings/ascii.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -102,7 +101,7 @@ void add_due_command(CLI::App& app, Context& context) {
   const auto file = std::make_shared<std::string>();
   command
       ->add_option("PARTICIPANT", *wanted, "Code of the participant whose duties to list (default: all participants)")
-      ->transform([](const std::string& code) { return absl::AsciiStrToUpper(code); });
+      ->transform(normalize_parties);
   add_tables_option(*command, *file);
   context.on_run(*command, [&context, wanted, file] { return show_overdue(context, *wanted, *file); });
 }

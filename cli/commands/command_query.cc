@@ -1,5 +1,4 @@
 // The commands `show`, `list` and `tx`. They trust the node that responds; `prove` and `verify` do not.
-#include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
 
 #include <CLI/CLI.hpp>
@@ -519,7 +518,6 @@ void add_query_commands(CLI::App& app, Context& context) {
 
   auto* list_command = app.add_subcommand("list", "List certificates or other ledger records");
   auto* options = context.run_with_arguments(*list_command, list);
-  const auto capitals = [](const std::string& code) { return absl::AsciiStrToUpper(code); };
   std::vector<std::string> names;
   for (const RecordList& known : record_lists()) names.emplace_back(known.plural);
   list_command
@@ -529,10 +527,10 @@ void add_query_commands(CLI::App& app, Context& context) {
   list_command->add_option("--state", options->state, "List only certificates in this state")
       ->transform(CLI::IsMember(certificate_states(), CLI::ignore_case));
   list_command->add_option("--exporter", options->exporter, "List only certificates from this exporting participant")
-      ->transform(capitals)
+      ->transform(normalize_parties)
       ->type_name("CODE");
   list_command->add_option("--importer", options->importer, "List only certificates to this importing participant")
-      ->transform(capitals)
+      ->transform(normalize_parties)
       ->type_name("CODE");
   list_command->add_option("--limit", options->limit, "Maximum number of records to list (default: all)")
       ->check([](const std::string& text) { return check_whole_number(text, 1); })

@@ -532,7 +532,10 @@ void add_table_commands(CLI::App& app, Context& context) {
     options->order = shortcut.order;
     command->add_option(std::string(shortcut.argument), options->subject, std::string(shortcut.argument_about))
         ->required(shortcut.required)
-        ->transform([](const std::string& code) { return absl::AsciiStrToUpper(code); });
+        ->transform([&shortcut](const std::string& text) {
+          const bool names_parties = shortcut.column == "participant" || shortcut.column == "subject";
+          return names_parties ? normalize_parties(text) : absl::AsciiStrToUpper(text);
+        });
     if (shortcut.table == "today")
       command
           ->add_option("--office", options->office,

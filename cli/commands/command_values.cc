@@ -398,6 +398,7 @@ void add_values_export(CLI::App& values, Context& context) {
   auto* arguments = context.run_with_arguments(*command, export_values);
   command->add_option("NUMBER", arguments->numbers, "Certificate numbers, or ids of recorded certificates");
   command->add_option("--partner", arguments->partner, "Export your certificates with this participant")
+      ->transform(normalize_parties)
       ->type_name("CODE");
   command->add_option("--from", arguments->from, "Export your certificates that were issued on or after this day")
       ->type_name("DATE");

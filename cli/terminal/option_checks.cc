@@ -1,11 +1,14 @@
 #include "cli/terminal/option_checks.h"
 
 #include <absl/strings/ascii.h>
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 
 #include <CLI/CLI.hpp>
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <vector>
 
 #include "proto/base/formats.h"
 #include "proto/base/host_port.h"
@@ -62,6 +65,12 @@ std::string check_whole_number(const std::string& text, std::uint64_t least) {
   const auto value = decimal(text);
   if (value && *value >= least) return "";
   return "\"" + text + "\" is not a whole number of at least " + std::to_string(least) + ", such as 100";
+}
+
+std::string normalize_parties(const std::string& text) {
+  std::vector<std::string> parties = absl::StrSplit(text, '/');
+  for (std::string& party : parties) party = typed_party(party);
+  return absl::StrJoin(parties, "/");
 }
 
 std::string normalize_host_port(std::string& text) {

@@ -24,6 +24,9 @@ void check_all_values(CLI::App& app);
 
 /// CLI11 validator for a decimal integer of at least `least`. Returns an error message, or "" if the text is valid.
 std::string check_whole_number(const std::string& text, std::uint64_t least);
+/// CLI11 transformer for a party, or for a pair such as "Botswana/ec". Returns the text in capitals, with codes in
+/// place of countries' names.
+std::string normalize_parties(const std::string& text);
 /// CLI11 transformer for HOST:PORT. Rewrites `text` to canonical form and returns "", or returns an error message.
 std::string normalize_host_port(std::string& text);
 

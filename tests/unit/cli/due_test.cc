@@ -79,6 +79,16 @@ TEST_F(DueTest, ListsOverdueDutiesOldestFirst) {
   EXPECT_THAT(lines({"due", "ae", "--tables", file_}), ElementsAre("AE" + trade));
 }
 
+TEST_F(DueTest, CommandsTakeTheNameOfAParticipant) {
+  for (const std::string command : {"due", "today", "trade", "anomalies"}) {
+    ASSERT_EQ(run_command({command, "BW", "--tables", file_}), ExitCode::kOk) << err_.str();
+    const std::string by_code = out_.str();
+    EXPECT_THAT(by_code, HasSubstr("BW")) << command;
+    EXPECT_EQ(run_command({command, "Botswana", "--tables", file_}), ExitCode::kOk) << err_.str();
+    EXPECT_EQ(out_.str(), by_code) << command;
+  }
+}
+
 TEST_F(DueTest, PrintsOverdueCountAsText) {
   EXPECT_EQ(run_command({"due", "EC", "--tables", file_}), ExitCode::kOk);
   EXPECT_THAT(out_.str(), HasSubstr("to arrive"));
