@@ -103,7 +103,8 @@ std::string next_step_after(EventSession& session, const SubmittedEvent& submiss
             "rotate-viewing --as " +
             admitted + ").";
   const std::string id = text.empty() ? certificate_id_after(session, submission) : "";
-  if (id.empty()) return text;
+  // After the report of a forgery, the usual next step would release the suspect goods.
+  if (id.empty() || action == "incident.report") return text;
   const auto is_stopped = [&](const StateReader& state) {
     return std::ranges::any_of(certificates_named(state, id), [&](const v1::CertificateRecord& record) {
       return facts::Assessor(state, session.ledger_time).own(record).level() == facts::ConcernLevel::kStop;
