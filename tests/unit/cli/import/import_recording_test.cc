@@ -206,6 +206,15 @@ TEST_F(ImportOfRecordings, ItsOwnAcknowledgementIsNoOfficersHold) {
   }
 }
 
+TEST_F(ImportOfRecordings, ATradersOwnReportOfAShortageStopsTheReceipt) {
+  export_from_botswana("BW-0000001", "IN");
+  run_import(line_of("receipt.acknowledge", "BW-0000001", R"(,"carats":"6.00")"), "IN", "trader");
+  const std::string text = "Certificate no,Carats\nBW-0000001,6.00\n";
+  EXPECT_EQ(run_import(text, "IN", "week"), "0 accepted, 0 known, 0 recorded, 0 held; 2  ");
+  despite_ = {"held"};
+  EXPECT_EQ(run_import(text, "IN", "week"), "1 accepted, 0 known, 0 recorded, 0 held");
+}
+
 TEST_F(ImportOfRecordings, RecordsAReportedNumberButConfirmsItOnlyOnRequest) {
   run_import(line_of("incident.report", "AO-0000001", R"(,"kind":"FORGED_CERTIFICATE")"), "BW");
   const std::string text = import_register("AO-0000001,2007-01-05,10.00,100.00,1,710231,AO,IN-TRADER-01\n");
@@ -228,8 +237,10 @@ TEST_F(ImportOfRecordings, DatesAReceiptByTheOfficesDayAndRecognizesItLater) {
   network.mutable_parameters()->set_issue_date_slack_days(1);
   ledger_.state["network"] = network.SerializeAsString();
   const std::int32_t office_day = local_civil_day();
-  ledger_.now = TimeMs{(office_day - 1) * kDayMs};
+  // The goods leave earlier, because the rules never date a receipt before its shipment.
+  ledger_.now = TimeMs{(office_day - 3) * kDayMs};
   export_from_botswana("BW-0000001", "IN");
+  ledger_.now = TimeMs{(office_day - 1) * kDayMs};
   const std::string line = line_of("receipt.confirm", "BW-0000001");
   ASSERT_EQ(run_import(line, "IN", "week"), "1 accepted, 0 known, 0 recorded, 0 held");
   EXPECT_EQ(report_.to_json().at("new"), 1);
