@@ -101,6 +101,9 @@ class Allocating : public testing::Test {
   std::vector<v1::Event> with_move(const json::object& event) {
     const json::object refused = entry(event);
     EXPECT_TRUE(refused.contains("move")) << refused;
+    EXPECT_THAT(json_text(refused.at("refusal").at("message")),
+                testing::Not(testing::ContainsRegex("missing imports|must first")))
+        << "the move is the only remedy";
     auto typed = json::value_to<std::vector<json::object>>(refused.at("move").at("events"));
     typed.push_back(event);
     std::vector<v1::Event> events;
@@ -434,6 +437,15 @@ TEST_F(Allocating, ALateReexportKeepsItsLotsInACorrection) {
   enter(late);
   EXPECT_EQ(outcome(entry(correction({{"carats", "8"}}))), "BW-0000002:8.00");
   EXPECT_EQ(outcome(entry(correction({{"issue_date", format_date(world_.today() - 2)}}))), "SOURCE_OVERDRAWN");
+}
+
+TEST_F(Allocating, AReexportThatIsDatedBackCountsItsOwnCaratsOnce) {
+  receive("BW-0000001", 10);
+  const std::string date = format_date(world_.today());
+  receive("BW-0000002", 10);
+  enter(issue(10, {{"origin", "BW"}, {"expiry_date", format_date(world_.today() + 10)}}));
+  EXPECT_EQ(outcome(entry(correction({{"issue_date", date}, {"carats", "9"}}))), "BW-0000001:9.00");
+  EXPECT_EQ(outcome(entry(correction({{"issue_date", date}, {"carats", "11"}}))), "SOURCE_OVERDRAWN");
 }
 
 // The model is each trader's own book, which knows no lots. Odd rounds declare no origins, and use up all stock.

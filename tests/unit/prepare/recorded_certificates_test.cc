@@ -365,6 +365,17 @@ TEST_F(RecordedTrade, AnUnrecordedNumberIsNeutralWhileItCanBeGenuine) {
   EXPECT_EQ(checked(kPrinted).verdict, v1::PAPER_VERDICT_NOT_ISSUED);
 }
 
+TEST_F(RecordedTrade, AnUnrecordedNumberIsNeutralBeforeTheFirstBlock) {
+  world_ = ledger::partial_world([](v1::Genesis& genesis) {
+    for (v1::GenesisPrefix& prefix : *genesis.mutable_prefixes()) prefix.set_from_ms(genesis.genesis_time_ms());
+  });
+  auto network = world_.state().record<v1::NetworkRecord>("network");
+  network.set_clock(v1::CLOCK_WALL);
+  world_.state().put("network", network);
+  EXPECT_EQ(facts::assess_printed_certificate(world_.state(), TimeMs{}, {.number = kPrinted}).verdict,
+            v1::PAPER_VERDICT_NOT_CONNECTED);
+}
+
 TEST_F(RecordedTrade, ARecordIsCheckedByItsPrintedNumberOrItsId) {
   record("IN");
   for (const char* number : {kPrinted, kId, "AO-0000123-AE"})
