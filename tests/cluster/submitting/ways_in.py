@@ -100,6 +100,7 @@ CASES = [
     Case("a paper's short number", [paper("NA-0004911")], receipt("NA-004911"), fields={"number": "NA-0004911-IN"}),
     Case("a new short number", [], export("IN-000123"), fields={"number": "IN-0000123", "body": "IN-OFFICE"}),
     Case("a country's name", [], export(importer="Namibia"), fields={"importer": "NA"}),
+    Case("a member state", [], export(importer="Belgium"), fields={"importer": "EC"}),
     Case("a bare tariff code", [], export(hs=[{"hs": "710231"}]), fields=goods("10.00", "5000.00")),
     Case(
         "an allocation",
