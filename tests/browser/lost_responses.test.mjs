@@ -12,12 +12,13 @@ import {fillCertificate} from './support/certificate_form.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole, selectKey} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
-import {keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
+import {issue, keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
 import {storedSignatures} from './support/signatures.mjs';
 
 const network = await startNetwork({
   validators: ['IN'],
-  change: (template) => template.replace('log_readers = "public"', '$&\nparameters.confidential_values = true')
+  change: (template) => template.replace('log_readers = "public"', '$&\nparameters.confidential_values = true') +
+      '\n[[participants]]\ncode = "AO"\nname = "Angola"\nrole = "producer"\nconnected = false\n'
 });
 const officeKey = keyFile('IN', 'body-IN-AUTHORITY');
 const consignee = 'Fictional Stones NV';
@@ -236,6 +237,45 @@ test('neither the review nor the banner sends a signature again without warning 
   await browser.press('Send despite the warning');
   await browser.see(recorded);
   assert.equal((await numbersWith(62)).length, 2);
+});
+
+test('a batch that is sent again leaves out the goods that were held or reported meanwhile', async () => {
+  const numbers = ['BW-0000071', 'BW-0000072', 'AO-0000073-IN'];
+  const [noted, held] = numbers;
+  const forged = 'AO-0000073';
+  const states = () => numbers.map((number) => JSON.parse(kimberlite('--json', 'show', number)).record.state);
+  for (const number of [noted, held]) {
+    issue(number, 'IN');
+    send('BW', {action: 'cert.ship', number});
+  }
+  const amounts = {carats: '1500', usd: '7200'};
+  const dayIn = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
+  const dates = {issue_date: dayIn(0), expiry_date: dayIn(30)};
+  send(
+      'IN',
+      {action: 'cert.record', number: forged, parcels: 1, ...dates, ...amounts, hs: [{hs: '710231', ...amounts}]});
+  send('IN', {action: 'cert.note', number: noted, text: 'already read in the review'});
+  await network.catchUp();
+  await browser.visit(`${proxy.address}/several/receipt.confirm?numbers=${numbers}`);
+  for (const number of numbers) await browser.type(`input[name="${number}"]`, '1500');
+  await browser.press('All seals are intact');
+  await browser.press('Continue');
+  await signAndLose({arrives: false});
+  send('IN', {action: 'receipt.hold', number: held, cause: 'torn seal'});
+  const report = {action: 'incident.report', kind: 'FORGED_CERTIFICATE', claimed_exporter: 'AO', goods: 'SEIZED'};
+  send('IN', {...report, number: forged});
+  for (const button of ['Sign 3 receipts', 'Send again']) {
+    if (button === 'Send again') await browser.reload();
+    await browser.press(button);
+    await browser.waitFor(
+        'the attempt ends', () => /Send despite|is confirmed|is recorded/.test(document.body.innerText));
+    assert.deepEqual(states(), ['confirmed', 'held', 'arrived']);
+    assert.match(
+        await browser.text(), /BW-0000072: .*torn seal[^]*AO-0000073-IN: [^]*Other entries that were sent again: 1/);
+  }
+  await browser.press('Send despite the warning');
+  await browser.see(recorded);
+  assert.deepEqual(states(), ['confirmed', 'confirmed', 'confirmed']);
 });
 
 test('a certificate does not count as another one if the server has yet to report its envelope', async () => {

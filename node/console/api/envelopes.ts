@@ -74,7 +74,7 @@ async function untilDecided(send: () => Promise<Outcome[]>, onWait?: () => void)
 /// Sends signed envelopes until each is final or refused, and returns the outcomes in the same order. If this throws,
 /// the ledger may hold any of them: send the same bytes again, and never sign the events a second time. Calls
 /// `onWait` each time that the node is slow or busy.
-export function sendEnvelopes(ledger: Ledger, envelopes: Uint8Array[], onWait: () => void): Promise<Outcome[]> {
+export function sendEnvelopes(ledger: Ledger, envelopes: Uint8Array[], onWait?: () => void): Promise<Outcome[]> {
   const body = JSON.stringify({envelopes: envelopes.map((signed) => btoa(String.fromCharCode(...signed)))});
   return untilDecided(
       async () => (await ledger.request('/v1/envelopes', body) as unknown as {envelopes: Outcome[]}).envelopes, onWait);

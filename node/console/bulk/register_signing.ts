@@ -6,7 +6,7 @@ import {Ledger} from '../api/ledger';
 import {isOwnOfficer} from '../api/office';
 import {waitForTablesIfReachable} from '../api/table_lag';
 import {eventRefusalMessage} from '../forms/refusals';
-import {warningId} from '../signing/completion';
+import {shownIds} from '../signing/reassessment';
 import {ResendCheck} from '../signing/resend_check';
 import {closeSignature} from '../signing/settlement';
 import {Signature} from '../signing/signature_store';
@@ -45,7 +45,7 @@ async function sign(ledger: Ledger, rows: Row[]): Promise<void> {
   const followUp = {
     savedInput: rows.map(({savedInput = []}) => savedInput),
     names: isOwnOfficer(ledger) ? rows.map(namesOf) : undefined,
-    shownWarnings: rows.flatMap(({warnings}) => warnings.map(warningId))
+    shownWarnings: rows.flatMap(shownIds)
   };
   const signature = await signAndKeep(ledger, rows.map((row) => [eventToSign(row)]), followUp);
   const shared = {signature, check: new ResendCheck(ledger, signature), rows};

@@ -15,7 +15,7 @@ import {navigationSignal, redirect, redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {actionLabel, carats, count, moment, TextKey, translate} from '../words/words';
 
-import {RepeatFound, ResendCheck} from './resend_check';
+import {ResendCheck, ResendWarning} from './resend_check';
 import {Settlement, settleSignatures, settleWith} from './settlement';
 import {Entry, firstEventOf, keptSignatures, Signature} from './signature_store';
 import {resend} from './submission';
@@ -115,7 +115,7 @@ function unansweredBox(ledger: Ledger, signature: Signature): HTMLElement {
       await report(ledger, [settlement], () => !signal.aborted && !reopensForm);
       if (reopensForm) redraw();
     } catch (error) {
-      if (error instanceof RepeatFound) {
+      if (error instanceof ResendWarning) {
         advice.remove();
         replace(problem, h('b', {}, error.message));
         replace(button, translate('earlier_resend_anyway'));

@@ -24,12 +24,12 @@ import {closeStep, extendNotice, openStep, showNotice} from '../ui/step';
 import {actionLabel, optionalText, translate} from '../words/words';
 
 import {allocationCard, drawsOf, refusalWith} from './allocation';
-import {complete, warningId} from './completion';
+import {complete} from './completion';
 import {correctionCards, finalPartiesCard, mayCorrect, uncorrectableNote} from './correction_review';
 import {draftOf, shareDraft} from './drafts';
 import {EncryptionCheck} from './encryption';
 import {FollowUp} from './follow_up';
-import {hasNewConcerns, Reviewed} from './reassessment';
+import {hasNewConcerns, Reviewed, shownIds} from './reassessment';
 import {reportNewConcern, showReview} from './review_step';
 import {Submission} from './submission';
 import {PrivateText, savePrivateText, withoutPrivateText} from './unpublished_texts';
@@ -252,7 +252,7 @@ async function reviewPrepared(
   const first = all[moveLength(all.map(({event}) => event))];
   if (!first) return;
   const reviewed = all.flatMap((one) => one.reviewed ?? []);
-  const shownWarnings = reviewed.flatMap(({warnings}) => warnings.map(warningId));
+  const shownWarnings = all.flatMap((one) => one.reviewed ? shownIds({...one.reviewed, event: one.signed}) : []);
   const correction = first.reviewed?.correction;
   const followUp =
       {...options.followUp, savedInput: [options.saved?.ids ?? []], shownWarnings, correction: correction?.id};

@@ -11,7 +11,7 @@ import {RecordedExporter, saveRecordedExporter} from './recorded_exporter';
 
 export interface FollowUp {
   savedInput?: string[][];          ///< for each envelope, the ids of the saved input of its forms
-  shownWarnings?: string[];         ///< the warningId() of each warning that the user signed with
+  shownWarnings?: string[];         ///< the shownIds() of the warnings and concerns that the user signed with
   draftId?: number|undefined;       ///< the colleague's draft that the envelope signs
   names?: ListedNames[]|undefined;  ///< for each envelope, the names in its row of a register
   correction?: string|undefined;    ///< the id of the correction that the envelope proposes or signs

@@ -14,7 +14,7 @@ import {onStepClosed} from '../ui/step';
 import {TextKey, translate, translateCount} from '../words/words';
 
 import {reportAfterReview, reportEarlierSignatures} from './earlier_signatures';
-import {RepeatFound} from './resend_check';
+import {ResendWarning} from './resend_check';
 import {hasUnstoredSignature} from './signature_store';
 
 /// A row that will not be signed.
@@ -85,7 +85,8 @@ function signerHeading(ledger: Ledger): HTMLElement {
 
 function failure(ledger: Ledger, isUnknown: boolean, error: unknown): HTMLElement {
   // The usual heading would advise the user to send the signature again.
-  if (error instanceof RepeatFound) return alertBox('attention', h('p', {class: 'reason'}, h('b', {}, error.message)));
+  if (error instanceof ResendWarning)
+    return alertBox('attention', h('p', {class: 'reason'}, h('b', {}, error.message)));
   return alertBox(
       isUnknown ? 'attention' : 'blocked', h('h3', {}, translate(isUnknown ? 'maybe_recorded' : 'nothing_recorded')),
       h('p', {class: 'reason'}, withoutEventNames(messageOf(error))), remedyLink(error),
@@ -137,6 +138,7 @@ function signButton(
         stay(alertBox('attention', translate('earlier_read_first')));
     } catch (error) {
       if (signing.mayBeRecorded()) hideUnsignedParts(button);
+      if (error instanceof ResendWarning) replace(button, translate('earlier_resend_anyway'));
       stay(failure(ledger, signing.mayBeRecorded(), error));
     }
     replace(status);

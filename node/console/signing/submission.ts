@@ -24,9 +24,9 @@ export async function signAndKeep(
   return signature;
 }
 
-/// Sends the signature's envelopes again, and returns their outcomes. Sends nothing if `check` finds a repeat, or if
-/// the office refuses to reserve the number of an application. Throws RepeatFound or Refusal, and the outcome is then
-/// still unknown.
+/// Sends the signature's envelopes again, and returns their outcomes. Throws ResendWarning if `check` objects, and
+/// Refusal if a request fails or the office refuses to reserve the number of an application. The outcome is then still
+/// unknown.
 export async function resend(ledger: Ledger, signature: Signature, check: ResendCheck): Promise<Outcome[]> {
   try {
     await check.run();
@@ -39,7 +39,7 @@ export async function resend(ledger: Ledger, signature: Signature, check: Resend
   }
   const envelopes = signature.entries.map(({envelope}) => envelope);
   return envelopes.length === 1 ? [await sendEnvelope(ledger, envelopes[0] as Uint8Array)] :
-                                  sendEnvelopes(ledger, envelopes, () => undefined);
+                                  sendEnvelopes(ledger, envelopes);
 }
 
 /// The envelope of one review.

@@ -66,6 +66,9 @@ export const signingTexts = {
   earlier_more: 'Further entries: {count}',
   earlier_repeat: 'Your signature was not sent again. Send it only if these are different goods. Otherwise,' +
       ' let it expire.',
+  earlier_concern: 'Your review did not show this, so your signature for these goods was not sent again. ' +
+      'Send it only if you have decided that it is still right. Otherwise, let it expire.',
+  earlier_others_sent: 'Other entries that were sent again: {count}',
   earlier_resend_anyway: 'Send despite the warning',
   earlier_number_taken: 'Another certificate now has the number {number}, so this signature can never be ' +
       'recorded. Before you sign again, check that it is not for the same goods.',
