@@ -82,9 +82,6 @@ find_program(ESBUILD esbuild REQUIRED)
 find_file(QRCODE_GENERATOR qrcode.js PATHS /usr/share/nodejs/qrcode-generator NO_DEFAULT_PATH REQUIRED)
 file(GLOB console CONFIGURE_DEPENDS console/*.ts console/*/*.ts console/words/en/*.ts console/styles/*.css
      console/*.cmake)
-# Each file in console/pages is a page, and the file name is the page's URL path.
-file(GLOB pages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/console/pages" CONFIGURE_DEPENDS console/pages/*.ts)
-string(REPLACE ";" "," pages "${pages}")
 file(GLOB languages RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}/console" CONFIGURE_DEPENDS
      console/words/??.json console/words/*/??.json)
 set(console_folder "${CMAKE_BINARY_DIR}/console")
@@ -118,7 +115,7 @@ add_custom_command(
           "--entry-names=[name]" console.ts public.ts preload.ts offline.ts verifier.ts
           worker=offline_worker.ts keeper=key_worker.ts styles/base.css styles/console.css styles/verifier.css
   COMMAND "${CMAKE_COMMAND}" "-DOUT=${console_folder}/console.cc"
-          "-DFILES=${console_files}" "-DPAGES=${pages}" -P embed.cmake
+          "-DFILES=${console_files}" -P embed.cmake
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/console"
   DEPENDS ${console} ${console_modules} console/tsconfig.json "${QRCODE_GENERATOR}"
           "${CMAKE_SOURCE_DIR}/proto/text/countries.json"

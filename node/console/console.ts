@@ -2,63 +2,60 @@
 // public page has a smaller entry point, public.ts.
 import {cleanUpSavedInput} from './account/input_storage';
 import {openAccount} from './account/sign_in';
+import {showActivity} from './activity/activity_page';
 import {reportActivityTo} from './api/activity';
 import {isUnavailable, Ledger, openLedger, Refusal} from './api/ledger';
 import {followLog, longerPause, pause} from './api/log_stream';
 import {knownGaps} from './api/office';
 import {onFileDrop} from './documents/file_digest';
+import {showEnrolment} from './enrolment/enrol';
 import {showSignInForm} from './enrolment/sign_in_form';
+import {showBlockPage} from './explorer/block_page';
+import {showEnvelopePage} from './explorer/envelope_page';
+import {showEpochPage} from './explorer/epoch_page';
+import {showFlows} from './flows/flows_page';
+import {showStones} from './flows/stones_page';
 import {addFrame, beginPage} from './frame/header';
 import {navigationOf, showPendingCount} from './frame/navigation';
 import {checkParameterNames} from './frame/page_parameters';
 import {searchBox} from './frame/search';
 import {showFront} from './front/front_page';
-import {showActivity} from './pages/activity';
+import {showAnomaliesPage} from './governance/anomalies_page';
+import {showContactDirectory} from './governance/contacts_page';
+import {Context, contextOf} from './governance/context';
+import {showStatistics} from './governance/figures_page';
+import {showDecisions, showMeasureLists, showMembership, showReportLists} from './governance/list_pages';
+import {showParty} from './governance/party_page';
+import {showReviewsPage} from './governance/reviews_page';
+import {showDocumentPage} from './library/document_page';
 import {showApplication} from './pages/application';
 import {showApply} from './pages/apply';
 import {showAudit} from './pages/audit';
-import {showBlock} from './pages/block';
 import {showCertificate} from './pages/certificate';
-import {showCertificateList} from './pages/certificates';
 import {showCompany} from './pages/company';
-import {showContacts} from './pages/contacts';
 import {showCorrect} from './pages/correct';
 import {showCustody} from './pages/custody';
-import {showDocument} from './pages/document';
-import {showEnrolment} from './pages/enrol';
-import {showEnvelope} from './pages/envelope';
-import {showEpoch} from './pages/epoch';
 import {showEvents} from './pages/events';
 import {showExplorer} from './pages/explorer';
-import {showFigures} from './pages/figures';
-import {showFlows} from './pages/flows';
 import {showLayoutEditor} from './pages/form';
 import {showImport} from './pages/import';
-import {showIndicators} from './pages/indicators';
 import {checkDroppedFile, showLibrary} from './pages/library';
-import {showMeasures} from './pages/measures';
 import {showParcels} from './pages/my';
 import {showNew} from './pages/new';
-import {showNode} from './pages/node';
 import {showPaper} from './pages/paper';
-import {showParticipant} from './pages/participant';
-import {showParticipants} from './pages/participants';
 import {showPeople} from './pages/people';
-import {showPrivacy} from './pages/privacy';
 import {showReceipt} from './pages/receipt';
 import {showRecord} from './pages/record';
-import {showReports} from './pages/reports';
-import {showReviews} from './pages/reviews';
-import {showScheme} from './pages/scheme';
 import {showSeveral} from './pages/several';
 import {showSignIn} from './pages/signin';
 import {showStock} from './pages/stock';
-import {showStones} from './pages/stones';
 import {showTable} from './pages/table';
 import {showToday} from './pages/today';
 import {showTraders} from './pages/traders';
 import {showVerify} from './pages/verify';
 import {approvalCount} from './people/officer_approval';
+import {showPrivacy} from './privacy/privacy_page';
+import {showCertificateList} from './queue/certificate_list';
 import {pendingCount} from './queue/work';
 import {showGaps} from './records/gaps';
 import {clearEarlierSignatures, reportEarlierSignatures} from './signing/earlier_signatures';
@@ -74,9 +71,19 @@ import {english} from './words/words_en';
 
 type Page = (ledger: Ledger, page: HTMLElement, subject: string) => Promise<void>;
 
+/// Adapts a page that needs the parties' names, and shows the subject in the rest of its path.
+function subjectPage(show: (context: Context, page: HTMLElement, subject: string) => Promise<void>): Page {
+  return async (ledger, page, subject) => show(await contextOf(ledger), page, subject);
+}
+
+/// Like subjectPage(), for a page that ignores the rest of its path.
+function listPage(show: (context: Context, page: HTMLElement) => Promise<void>): Page {
+  return async (ledger, page) => show(await contextOf(ledger), page);
+}
+
 /// The pages, by the first segment of the URL path. A `live` page is redrawn when the ledger changes. A page without a
 /// `title` uses the rest of its path, such as a certificate number, as its heading. `under` names the link in the
-/// navigation that leads to the page.
+/// navigation that leads to the page. The node serves these paths, because embed.cmake reads each `NAME: {show:`.
 const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?: boolean, needsKey?: boolean}> = {
   '': {show: (ledger, page) => showFront(Promise.resolve(ledger), page)},
   today: {show: showToday, title: 'nav_queue', live: true, needsKey: true},
@@ -87,29 +94,30 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   import: {show: showImport, title: 'register_title', under: 'today', needsKey: true},
   my: {show: showParcels, title: 'nav_my', live: true, needsKey: true},
   events: {show: showEvents, title: 'sign_in', needsKey: true},
-  scheme: {show: showScheme, title: 'nav_scheme', live: true},
-  reports: {show: showReports, title: 'nav_reports'},
-  measures: {show: showMeasures, title: 'nav_measures'},
-  participants: {show: showParticipants, title: 'nav_participants'},
-  indicators: {show: showIndicators, title: 'nav_indicators'},
-  figures: {show: showFigures, title: 'nav_figures'},
+  scheme: {show: listPage(showDecisions), title: 'nav_scheme', live: true},
+  reports: {show: listPage(showReportLists), title: 'nav_reports'},
+  measures: {show: listPage(showMeasureLists), title: 'nav_measures'},
+  participants: {show: listPage(showMembership), title: 'nav_participants'},
+  indicators: {show: listPage(showAnomaliesPage), title: 'nav_indicators'},
+  figures: {show: listPage(showStatistics), title: 'nav_figures'},
   flows: {show: showFlows, title: 'flows_title'},
   stones: {show: showStones, title: 'stones_follow', under: 'flows'},
-  reviews: {show: showReviews, title: 'nav_reviews', under: 'participants'},
-  contacts: {show: showContacts, title: 'nav_contacts', under: 'participants'},
+  reviews: {show: listPage(showReviewsPage), title: 'nav_reviews', under: 'participants'},
+  contacts: {show: listPage(showContactDirectory), title: 'nav_contacts', under: 'participants'},
   library: {show: showLibrary, title: 'nav_library'},
-  document: {show: showDocument, title: 'kind_document', under: 'library'},
+  document: {show: subjectPage(showDocumentPage), title: 'kind_document', under: 'library'},
   explorer: {show: showExplorer, title: 'nav_explorer'},
-  node: {show: showNode, title: 'nav_explorer', under: 'explorer'},
-  block: {show: showBlock, under: 'explorer'},
-  envelope: {show: showEnvelope, under: 'explorer'},
-  epoch: {show: showEpoch, under: 'explorer'},
+  // The explorer's address in earlier releases.
+  node: {show: showExplorer, title: 'nav_explorer', under: 'explorer'},
+  block: {show: subjectPage(showBlockPage), under: 'explorer'},
+  envelope: {show: subjectPage(showEnvelopePage), under: 'explorer'},
+  epoch: {show: subjectPage(showEpochPage), under: 'explorer'},
   custody: {show: showCustody, under: 'certificates'},
   audit: {show: showAudit, title: 'nav_audit'},
   verify: {show: showVerify, under: 'audit'},
   certificate: {show: showCertificate, under: 'certificates', live: true},
   correct: {show: showCorrect, title: 'correct_title', under: 'certificates'},
-  participant: {show: showParticipant, under: 'participants'},
+  participant: {show: subjectPage(showParty), under: 'participants'},
   paper: {show: showPaper},
   receipt: {show: showReceipt, title: 'receipt_verify', under: ''},
   several: {show: showSeveral, needsKey: true},

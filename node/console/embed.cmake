@@ -1,5 +1,5 @@
 # Embeds files, byte for byte, into the C++ source OUT. FILES is "path=file,...", where path is the URL path that serves
-# the file. PAGES is "name.ts,...", where each name is the first segment of a page's URL path.
+# the file. The paths of the pages come from the routing table in console.ts.
 string(REPLACE "," ";" FILES "${FILES}")
 set(bytes_of_all "")
 set(table "")
@@ -17,7 +17,10 @@ foreach(pair IN LISTS FILES)
   string(APPEND table "{\"${path}\", {file${number}, ${size}}},\n")
   math(EXPR number "${number} + 1")
 endforeach()
-string(REGEX REPLACE "([a-z]+)\\.ts" "\"\\1\"" pages "${PAGES}")
+file(READ console.ts routing)
+string(REGEX MATCHALL "[a-z]+:[ \n]*{[ \n]*show:" routes "${routing}")
+list(TRANSFORM routes REPLACE "^([a-z]+):.*" "\"\\1\"")
+list(JOIN routes "," pages)
 file(WRITE "${OUT}" "#include \"node/console/pages.h\"\n\nnamespace kimberlite::console {\n${bytes_of_all}
 static const File files[] = {\n${table}};
 const std::span<const File> kFiles = files;

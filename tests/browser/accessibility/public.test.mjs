@@ -1,6 +1,6 @@
 // Checks the accessibility of the pages that need no key, and that the checks cover every page and can fail.
 import assert from 'node:assert/strict';
-import {readdirSync, writeFileSync} from 'node:fs';
+import {readFileSync, writeFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from '../support/browser.mjs';
@@ -22,8 +22,9 @@ after(() => browser?.close());
 test('the list of checked pages is complete', () => {
   const looked = [...ofAnybody, ...ofObservers.keys(), ...ofOffices, ...ofAdministrators, ...ofTraders, ...aliases].map(
       (page) => page.split(/[/?]/)[0]);
-  const folder = new URL('../../../node/console/pages/', import.meta.url);
-  assert.deepEqual(readdirSync(folder).filter((file) => !looked.includes(file.replace('.ts', ''))), []);
+  const routing = readFileSync(new URL('../../../node/console/console.ts', import.meta.url), 'utf8');
+  const routes = routing.match(/[a-z]+(?=:\s*\{\s*show:)/g);
+  assert.deepEqual(routes.filter((route) => !looked.includes(route)), []);
 });
 
 test('axe-core detects a planted violation', {skip}, async () => {
