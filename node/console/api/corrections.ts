@@ -14,63 +14,28 @@ export interface MissingSignature {
 /// Values are in the ledger's JSON notation, and an empty one means none.
 export type Change = api.FieldChange;
 
-export type HistoryLine = {
-  event: string,
-  by: string,
-  holder?: string, at: string,
-  cause?: string,
-  correction?: string
-};
+export type HistoryLine = Omit<Step, 'step'>;
 
-export interface Correction {
-  id: string;
+export interface Correction extends api.CorrectionReview {
   about: string;
-  record: string;  ///< the state key of the corrected record
-  action: string;
-  state: 'pending'|'applied'|'withdrawn'|'refused'|'lapsed';
-  participant: string;
-  cause: string;
-  envelope_id?: string;
-  proposed: string;
-  until?: string;
-  ended?: string;
-  step?: string;  ///< the kind of step that it undoes
-  rejected_by?: string;
-  rejection?: string;
   /// The proposer's signature is the first.
   signatures: {party?: string, holder?: string, public_key?: string, motion?: string, at: string}[];
   missing: MissingSignature[];
-  changes: Change[];
   undone: HistoryLine[];
-  revision_before?: number;
-  revision_after?: number;
-  outdates_print: boolean;
-  outdates_receipt: boolean;
-  can_sign?: boolean;
-  can_reject?: boolean;
 }
 
-export type OfferKind = 'undo'|'details'|'cancel'|'receipt'|'split'|'supplement'|'cancel_supplement'|'trader'|'revive';
-export type Step = HistoryLine&{step: string};
+export type OfferKind = Offer['kind'];
+export type Step = api.UndoableStep&{at: string};
 
 /// A correction that the signed-in key can propose now.
-export interface Offer {
-  kind: OfferKind;
-  event: string;
+export interface Offer extends Omit<api.CorrectionOffer, 'values'> {
   values: Fields;             ///< the whole event, without a reason
-  fields: string[];           ///< the JSON names of the fields that the user may change
   needs: MissingSignature[];  ///< the review can name further signatures
-  state?: string;             ///< the certificate's state afterwards
-  changes?: Change[];         ///< what the event changes without any input
   step?: Step;
 }
 
 /// A correction that the signed-in key cannot propose now.
-export interface Blocked {
-  kind: OfferKind|'redirect';
-  undoes?: string;
-  why: 'later_step'|'other_party'|'refused';
-  participant?: string;
+export interface Blocked extends api.BlockedCorrection {
   step?: Step;  ///< what `participant` must undo first
   refusal?: RefusalJson;
 }

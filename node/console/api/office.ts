@@ -7,60 +7,24 @@ import {Fields} from '../proof/wire';
 import {Ledger, RefusalJson} from './ledger';
 
 /// A company that the node's participant has enrolled as a trader.
-export interface Company {
-  trader: string;  ///< the pseudonym on the ledger, such as "IN-TRADER-04"
-  name: string;
-  address: string;
-  email: string;
-  phone: string;
-  wants_mail: boolean;  ///< true if the company receives notifications by e-mail
-}
+export type Company = Omit<api.Company, 'registered_names'|keyof MailState>;
 
 /// What a trader's key commits to: its `private_digest` is the digest of this salt and this name.
 export type RegisteredName = api.RegisteredName;
 
-export interface MailState {
-  mail_failing?: true;  ///< set while e-mail to the company is waiting after a failure
-  mail_stopped?: true;  ///< set on a company that gets no e-mail, because its address is that of a removed person
-}
+export type MailState = Pick<api.Company, 'mail_failing'|'mail_stopped'>;
 
 /// A period from which the records may lack entries. It ends with a restore, or with a loss if it has no `from`.
 export type Gap = api.RecordsGap;
 
-export interface Companies {
-  gaps?: Gap[];  ///< only recent ones
-  companies: (Company&MailState&{registered_names: RegisteredName[]})[];
-  sends_mail: boolean;  ///< true if this node can send e-mail
-}
+export type Companies = api.Companies;
 
 /// The company at the other end of a certificate: an export's consignee, or an import's consignor.
-export interface ForeignParty {
-  name: string;
-  address: string;
-}
+export type ForeignParty = Required<api.NameAndAddress>;
 
-/// The node derives "needs_second_approval" and "approved" from the key's record on the ledger.
-export type InvitationState = 'open'|'expired'|'cancelled'|'submitted'|'needs_second_approval'|'approved';
-
-export interface Invitation extends MailState {
-  id: number;
-  state: InvitationState;
-  participant: string;
-  office: string;  ///< the code of the office that invited the trader, or for which the officer will sign
-  trader: string;  ///< empty for an officer
-  name: string;    ///< the name of the company or the officer
-  kind?: 'officer';
-  exporting?: boolean;  ///< an officer's role, like `importing`
-  importing?: boolean;
-  person?: {id: number, name: string, email?: string};  ///< The holder of a link does not get the address.
-  invited_by?: string;                                  ///< the key that invited the person
-  replaces?: string;                                    ///< the lost public key, if the invitation replaces one
-  created: string;
-  expires: string;
-  private_digest: string;  ///< for `key.register`, in hex
-  public_key?: string;     ///< the key that the trader created
-  proof?: string;          ///< that key's signature of its own registration, in hex
-}
+/// The node derives the states "needs_second_approval" and "approved" from the key's record on the ledger. The holder
+/// of a link does not get the person's address.
+export type Invitation = api.Invitation&{person?: {id: number, name: string}};
 
 /// A known person, or a new one. The same name and address at the same office or company mean the same person.
 export type Invitee = {
@@ -75,29 +39,15 @@ export interface NewInvitation {
   mailed: boolean;
 }
 
-export type ApplicationState = 'submitted'|'changes_needed'|'approved'|'rejected'|'withdrawn';
+export type ApplicationState = api.Application['state'];
 
 /// The number of a trade document.
-export type Reference = {
-  kind: 'invoice'|'air_waybill'|'licence'|'other',
-  text: string
-};
+export type Reference = api.ApplicationReference;
 
-export type AttachedFile = {
-  id: string,
-  kind: 'invoice'|'packing_list'|'licence'|'other',
-  name: string,
-  size: number,  ///< in bytes
-  sha256: string,
-  problem?: 'missing'|'unavailable'  ///< set if the node has lost the file, or cannot read any file
-};
+export type AttachedFile = api.AttachedFile;
 
 /// The node omits an empty list, and omits both from a list of applications.
-export interface Enclosures {
-  references?: Reference[];
-  attachments?: AttachedFile[];
-  consignee_erased?: boolean;
-}
+export type Enclosures = Pick<api.Application, 'references'|'attachments'|'consignee_erased'>;
 
 /// What an officer found. It has only the figures that the officer stated.
 export interface Inspection {
@@ -107,7 +57,7 @@ export interface Inspection {
   finding: string;
 }
 
-export type RecordedInspection = Inspection&{at: string, officer_key: string, officer_name?: string};
+export type RecordedInspection = api.RecordedInspection;
 
 /// The part of an application that the trader writes.
 export interface ApplicationContent extends Enclosures {
@@ -116,21 +66,9 @@ export interface ApplicationContent extends Enclosures {
   remark: string;
 }
 
-export interface Application extends ApplicationContent {
-  id: number;
-  revision: number;  ///< increases with each change; a request that names an older revision is refused
-  state: ApplicationState;
-  trader: string;
-  submitted: string;
-  reason?: string;  ///< why the office rejected the application or asked for changes
-  number?: string;  ///< the number that an officer has reserved, or that the certificate has
-  /// For `cert.issue`, in hex. The application is approved once the certificate `number` has this digest.
-  private_digest: string;
-  /// Those of the present decision, one for each officer. Only officers get inspections, and not in a list.
-  inspections?: RecordedInspection[];
-  earlier_inspections?: RecordedInspection[];         ///< oldest first
-  earlier_requests?: {at: string, reason: string}[];  ///< for changes, oldest first
-}
+/// An application is approved once the certificate `number` has its `private_digest`. A request that names an older
+/// `revision` is refused. Only officers get inspections, and not in a list.
+export type Application = Omit<api.Application, keyof ApplicationContent>&ApplicationContent;
 
 /// A trader's message to the office about one shipment. A discrepancy stays in the work queue until it is closed.
 export type Remark = api.Remark;
@@ -180,17 +118,7 @@ export async function saveCompany(ledger: Ledger, company: Company, {isNew = fal
 export const foreignPartiesMax = 100;
 
 /// A step in the history of a certificate's names. After an erasure, it has neither `before` nor `after`.
-export interface NameChange {
-  at: string;
-  side: 'exporter'|'importer';
-  kind: 'entered'|'changed'|'corrected';
-  office: string;  ///< empty if the node followed an application or a correction
-  by: string;      ///< the officer's name, if it is known; a trader gets neither this nor `key`
-  key: string;
-  reason: string;
-  before?: ForeignParty;
-  after?: ForeignParty;
-}
+export type NameChange = api.NameChange&{before?: ForeignParty, after?: ForeignParty};
 
 /// The names that are fixed on certificates, by number.
 export interface FixedNames {

@@ -5,9 +5,6 @@ import type * as api from 'generated/api';
 import {Ledger} from './ledger';
 import {Invitation, Invitee, NewInvitation} from './office';
 
-/// A "declined" key was revoked before its approval.
-export type KeyStatus = PersonKey['status'];
-
 /// The best status of the person's keys. Without a usable key, it is that of an unfinished invitation, if there is one.
 export type PersonStatus = Person['status'];
 

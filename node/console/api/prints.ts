@@ -7,10 +7,7 @@ import {Ledger, Row} from './ledger';
 import {ForeignParty, isOwnOfficer, isOwnTrader} from './office';
 
 /// The name and postal address of the issuing authority.
-export interface Letterhead {
-  name: string;
-  address: string;
-}
+export type Letterhead = Required<api.Letterhead>;
 
 export type PrintStatus = api.PrintStatus;
 

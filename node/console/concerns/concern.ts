@@ -1,20 +1,15 @@
 // The concerns of a certificate or a lot, and their texts. The node finds them (node/facts/concerns/), and the
 // console only displays them. This module, panel.ts and chips.ts make no requests.
+import type * as api from 'generated/api';
+
 import {amount, count, day, optionalText, translate} from '../words/words';
 
 /// "stop": do not release, confirm or re-export the goods. "check": look before you sign. "note": worth knowing.
 export type Level = 'stop'|'check'|'note';
 
-export interface Concern {
-  code: string;
-  level: Level;
-  title: string;                          ///< in English; shown only if the console does not know the code
-  text: string;                           ///< likewise
+/// `title` and `text` are in English, and are shown only if the console does not know the code.
+export interface Concern extends api.Concern {
   values: Record<string, string|number>;  ///< carats are decimal strings, and counts are numbers
-  party?: string;                         ///< the party whose act caused it
-  at?: string;
-  source?: string;     ///< the import or lot from which a re-export inherits it
-  withheld?: boolean;  ///< true if the reader may not read the details
 }
 
 export interface Assessment {

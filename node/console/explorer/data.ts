@@ -1,44 +1,20 @@
 // Requests the blocks, epochs, evidence and events that the explorer shows. Every request reads through an index.
+import type * as api from 'generated/api';
+
 import {Ledger, Row, unlessRefused} from '../api/ledger';
 
-export interface Block {
-  height: number;
-  digest: string;
-  parent: string;
-  time: string;  ///< by the validators' clocks, also on a network with a simulated date
-  epoch: number;
-  view: number;
-  proposer?: string;
-  first_index: number;  ///< the log index of the block's first envelope
-  envelopes: number;
-  state_root: string;
-  events_root: string;
-  ends_epoch: boolean;
-  recovery: boolean;
-}
+/// `time` is by the validators' clocks, also on a network with a simulated date.
+export type Block = api.Block&Required<Omit<api.Block, 'proposer'>>;
 
 /// The fields from `last_height` on are set once the epoch has ended.
-export interface Epoch {
+export interface Epoch extends api.Epoch {
   epoch: number;
   validators: {participant: string, node_key: string}[];
   first_height: number;
-  last_height?: number;
-  ended?: string;
-  recovery?: boolean;  ///< true if root keys ended the epoch in a disaster recovery
-  signers?: string[];
 }
 
-/// Two contradictory messages that one validator signed. The last three fields are set if it is on the ledger.
-export interface Contradiction {
-  participant: string;
-  kind: 'votes'|'checkpoints';
-  epoch?: number;
-  view?: number;
-  log_size?: number;
-  reported_by?: string;
-  at?: string;
-  envelope_id?: string;
-}
+/// Two contradictory messages that one validator signed. `reported_by` is set if it is on the ledger.
+export type Contradiction = Required<api.Misbehaviour>['evidence'][number]&{participant: string, kind: string};
 
 export interface Evidence {
   evidence: Contradiction[];

@@ -1,5 +1,6 @@
 // Encodes events and envelopes in the canonical protobuf form that is signed, using the schema from /v1/schema. The
 // format is specified in proto/README.md.
+import type * as api from 'generated/api';
 import {AnyField, EnvelopeField, EventField, SignedEnvelopeField} from 'generated/enums';
 
 export type Json = string|number|boolean|null|Json[]|{[key: string]: Json};
@@ -7,55 +8,17 @@ export type Fields = {
   [key: string]: Json
 };
 
-export interface Field {
-  number: number;
-  name: string;
-  json: string;
-  kind: 'hundredths'|'date'|'time'|'message'|'choice'|'bytes'|'text'|'flag'|'count';
-  list?: boolean;
-  form?: string;
-  optional?: boolean;
-  asked?: boolean;
-  since?: number;
-  price?: boolean;              ///< true for dollars that a network with confidential values refuses in plaintext
-  confidential_only?: boolean;  ///< true if only a network with confidential values accepts the field
-  of_document?: boolean;        ///< true for a digest whose file the user can add as a document
-  needs_connected?: boolean;    ///< true if the rules refuse a participant that is not connected in this field
-  bytes_max?: number;
-  help?: string;
-  default?: string;  ///< a description of the value that the node fills in if the field is empty
-  entry?: string;
-  message?: string;
-  choices?: (string|[number, string])[];
-}
+/// `price` marks dollars that a network with confidential values refuses in plaintext, `of_document` a digest whose
+/// file can be added as a document, and `needs_connected` a participant that must be connected. `default` describes the
+/// value that the node fills in.
+export type Field = Omit<api.FieldDefinition, 'choices'>&{choices?: (string|[number, string])[]};
 
-export interface EventKind {
-  name: string;
-  since: number;
-  confidential_only?: boolean;
-  irreversible?: boolean;     ///< true if no later event can undo this one
-  reversible_since?: number;  ///< the rules version from which a correction can undo it after all
-  signed_by: string;
-  also_signed_by?: string[];
-  later_signed_by?: {signer: string, since: number}[];  ///< kinds of key that may sign from a later rules version on
-  /// the kind of decision that a motion must adopt to authorise this event; absent if it needs no motion
-  decides?: string;
-  help: string;
-  message: string;
-  on?: string;  ///< key pattern of the record that the event acts on, such as "motion/{id}"
-  field?: number;
-  type_url?: string;
-}
+/// `on` is the key pattern of the record that the event acts on, such as "motion/{id}". `decides` is the kind of
+/// decision that a motion must adopt first. From the rules version `reversible_since`, a correction can undo the event.
+export type EventKind = api.EventDefinition;
 
 /// The English texts of a verdict, with the placeholders {who} and {day} (see certificate_state.proto).
-export interface VerdictWords {
-  name: string;
-  colour: 'green'|'grey'|'amber'|'red';
-  title: string;
-  order: string;
-  text: string;
-  crosses: boolean;  ///< true if a certificate with this verdict is printed with a watermark
-}
+export type VerdictWords = api.VerdictDefinition&{colour: 'green' | 'grey' | 'amber' | 'red'};
 
 export interface Schema {
   events: EventKind[];
