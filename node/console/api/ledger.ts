@@ -263,16 +263,6 @@ export function tableToDownload<T extends TableName, Q extends Query<T>>(
   return ledger.firstRows<T, Q>(table, query, Infinity);
 }
 
-/// Returns the node's workbook of all certificates that the query selects. Throws Refusal.
-export function workbookToDownload(ledger: Ledger, table: TableName, query: UrlQuery): Promise<Uint8Array> {
-  return fetchBytes(ledger, withQuery(`/v1/${table}`, {...query, format: 'xlsx'}));
-}
-
-/// Returns the node's CSV file of all rows that the query selects, with decimal carats. Throws Refusal.
-export function sheetToDownload(ledger: Ledger, table: TableName, query: UrlQuery): Promise<Uint8Array> {
-  return fetchBytes(ledger, withQuery(`/v1/${table}`, {...query, format: 'sheet'}));
-}
-
 /// GETs `path` and returns the raw response body. Throws Refusal.
 export async function fetchBytes(ledger: Ledger, path: string): Promise<Uint8Array> {
   return ledger.authorized(path, async (headers) => {

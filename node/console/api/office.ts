@@ -4,7 +4,8 @@ import type * as api from 'generated/api';
 
 import {Fields} from '../proof/wire';
 
-import {Ledger, RefusalJson} from './ledger';
+import {batches, jsonBytesOf} from './batches';
+import {Ledger, RefusalJson, withQuery} from './ledger';
 
 /// A company that the node's participant has enrolled as a trader.
 export type Company = Omit<api.Company, 'registered_names'|keyof MailState>;
@@ -85,11 +86,11 @@ export function isOwnTrader({key, status}: Ledger): boolean {
 
 /// Reads the resource `path` below /v1/office/. Throws Refusal.
 export async function get<T>(ledger: Ledger, path: string, query: Record<string, string> = {}): Promise<T> {
-  const conditions = new URLSearchParams(query).toString();
-  return await ledger.request(`/v1/office/${path}${conditions ? '?' : ''}${conditions}`) as unknown as T;
+  return await ledger.request(withQuery(`/v1/office/${path}`, query)) as unknown as T;
 }
 
-async function post<T>(ledger: Ledger, path: string, body: object): Promise<T> {
+/// Like get(), and sends `body`.
+export async function post<T>(ledger: Ledger, path: string, body: object): Promise<T> {
   return await ledger.request(`/v1/office/${path}`, JSON.stringify(body)) as unknown as T;
 }
 
@@ -153,9 +154,9 @@ export interface FillResult {
   refusal?: RefusalJson;
 }
 
-/// These keep a request within the node's limits of 500 entries and 128 KiB. A letter has at most three bytes.
+/// These keep a request within the node's limits of 500 entries and 128 KiB.
 const fillEntriesMax = 500;
-const fillLettersMax = 20_000;
+const fillBytesMax = 60_000;
 /// The node refuses a text of this length. Cutting a longer one lets it refuse only that entry, and not the request.
 const fillTextLettersMax = 1_000;
 
@@ -165,18 +166,10 @@ export async function fillNames(
     ledger: Ledger, resource: 'companies'|'foreign-parties',
     entries: (ForeignParty&({trader: string} | {number: string}))[]): Promise<FillResult[]> {
   const cut = (text = '') => [...text].slice(0, fillTextLettersMax).join('');
+  const all = entries.map((entry) => ({...entry, name: cut(entry.name), address: cut(entry.address)}));
   const results: FillResult[] = [];
-  for (let at = 0; at < entries.length;) {
-    const fill = [];
-    let letters = 0;
-    for (const entry of entries.slice(at, at + fillEntriesMax)) {
-      fill.push({...entry, name: cut(entry.name), address: cut(entry.address)});
-      letters += JSON.stringify(fill[fill.length - 1]).length;
-      if (letters >= fillLettersMax) break;
-    }
+  for (const fill of batches(all, jsonBytesOf, fillBytesMax, fillEntriesMax))
     results.push(...(await post<{results: FillResult[]}>(ledger, resource, {fill})).results);
-    at += fill.length;
-  }
   return results;
 }
 

@@ -3,7 +3,7 @@
 import type * as api from 'generated/api';
 
 import {Ledger} from './ledger';
-import {Invitation, Invitee, NewInvitation} from './office';
+import {get, Invitation, Invitee, NewInvitation, post} from './office';
 
 /// The best status of the person's keys. Without a usable key, it is that of an unfinished invitation, if there is one.
 export type PersonStatus = Person['status'];
@@ -18,15 +18,10 @@ export type Person = api.Person&{invitation?: Invitation};
 /// `approval` is "root" before rules version 5, and while there are fewer than two administrators.
 export type People = Omit<api.People, 'people'>&{people: Person[]};
 
-async function post<T>(ledger: Ledger, path: string, body: object): Promise<T> {
-  return await ledger.request(`/v1/office/${path}`, JSON.stringify(body)) as unknown as T;
-}
-
 /// Returns the officers and administrators, or with `trader` the people of that company. A trader always gets those of
 /// its own company.
-export async function people(ledger: Ledger, trader?: string): Promise<People> {
-  const query = trader ? `?trader=${encodeURIComponent(trader)}` : '';
-  return await ledger.request(`/v1/office/people${query}`) as unknown as People;
+export function people(ledger: Ledger, trader?: string): Promise<People> {
+  return get(ledger, 'people', trader ? {trader} : {});
 }
 
 /// Changes a person, or names the holder of a key. The address may be empty. Keys of one office or company that get the

@@ -4,7 +4,7 @@ import type * as api from 'generated/api';
 import {toHex} from '../proof/wire';
 
 import {Ledger, Row} from './ledger';
-import {ForeignParty, isOwnOfficer, isOwnTrader} from './office';
+import {ForeignParty, get, isOwnOfficer, isOwnTrader, post} from './office';
 
 /// The name and postal address of the issuing authority.
 export type Letterhead = Required<api.Letterhead>;
@@ -30,8 +30,7 @@ export async function printStatus(ledger: Ledger, number: string): Promise<Print
     return 'unlogged';
   if (!isOwnOfficer(ledger) && !isOwnTrader(ledger)) return undefined;
   const pending = localStorage.getItem(storageKeyOf(ledger, number));
-  const query = new URLSearchParams({number, ...pending ? {request_id: pending} : {}});
-  return await ledger.request(`/v1/office/prints?${query}`) as unknown as PrintStatus;
+  return get(ledger, 'prints', {number, ...pending ? {request_id: pending} : {}});
 }
 
 /// Returns when each original was printed, or undefined unless the user is an officer whose node logs those prints.
@@ -48,8 +47,7 @@ export async function recordPrint(
   const storageKey = storageKeyOf(ledger, number);
   const id = localStorage.getItem(storageKey) ?? toHex(crypto.getRandomValues(new Uint8Array(requestIdBytes)));
   localStorage.setItem(storageKey, id);
-  const body = JSON.stringify({number, revision, reason, request_id: id});
-  return await ledger.request('/v1/office/prints', body) as unknown as RecordedPrint;
+  return post(ledger, 'prints', {number, revision, reason, request_id: id});
 }
 
 /// Call this before the original can reach a printer.
@@ -59,5 +57,5 @@ export function finishPrint(ledger: Ledger, number: string): void {
 
 /// Stores the letterhead of the officer's own office.
 export async function saveLetterhead(ledger: Ledger, letterhead: Letterhead): Promise<void> {
-  await ledger.request('/v1/office/letterhead', JSON.stringify(letterhead));
+  await post(ledger, 'letterhead', letterhead);
 }

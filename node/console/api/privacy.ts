@@ -2,6 +2,7 @@
 import type * as api from 'generated/api';
 
 import {Ledger} from './ledger';
+import {get, post} from './office';
 
 /// The subject is a pseudonym, a person's id, a key that only notes name, or a foreign company's name.
 export type Party = api.ErasureReviewRequest;
@@ -14,22 +15,18 @@ export type ErasureReview = api.ErasureReview;
 
 export type Erasure = api.Erasure;
 
-async function request<T>(ledger: Ledger, resource: string, body?: object): Promise<T> {
-  return await ledger.request(`/v1/office/${resource}`, body && JSON.stringify(body)) as unknown as T;
-}
-
-export const privacy = (ledger: Ledger) => request<Privacy>(ledger, 'privacy');
+export const privacy = (ledger: Ledger) => get<Privacy>(ledger, 'privacy');
 
 /// Returns the erasures, newest first.
 export async function erasures(ledger: Ledger): Promise<Erasure[]> {
-  return (await request<{erasures: Erasure[]}>(ledger, 'erasures')).erasures;
+  return (await get<{erasures: Erasure[]}>(ledger, 'erasures')).erasures;
 }
 
 export function reviewErasure(ledger: Ledger, {kind, subject}: Party): Promise<ErasureReview> {
-  return request(ledger, 'erasure-review', {kind, subject});
+  return post(ledger, 'erasure-review', {kind, subject});
 }
 
 /// A retry with the same `requestId`, which is 32 random hex digits, succeeds.
 export async function erase(ledger: Ledger, {kind, subject}: Party, requestId: string): Promise<void> {
-  await request(ledger, 'erasures', {kind, subject, request_id: requestId});
+  await post(ledger, 'erasures', {kind, subject, request_id: requestId});
 }

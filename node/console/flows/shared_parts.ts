@@ -1,5 +1,5 @@
 // What the pages /flows and /stones share: their notes on the method, their download, and their refusals.
-import {Ledger, Refusal, Row, sheetToDownload, TableName, UrlQuery} from '../api/ledger';
+import {fetchBytes, Ledger, Refusal, Row, TableName, UrlQuery, withQuery} from '../api/ledger';
 import {hasPartialTotals} from '../api/unconnected';
 import {downloadButton} from '../tables/table_view';
 import {addressProblem, UnreadableAddress} from '../ui/address';
@@ -36,7 +36,8 @@ export function methodCard(own: TextKey): HTMLElement {
 /// each page of rows.
 export function sheetButton(ledger: Ledger, table: TableName, query: UrlQuery): HTMLElement {
   const name = [table, ...Object.entries(query).flat()].join('-');
-  return downloadButton(async () => saveFile(`${name}.csv`, [await sheetToDownload(ledger, table, query)], 'text/csv'));
+  const path = withQuery(`/v1/${table}`, {...query, format: 'sheet'});
+  return downloadButton(async () => saveFile(`${name}.csv`, [await fetchBytes(ledger, path)], 'text/csv'));
 }
 
 export function emptyCard(text: string, next?: Child): HTMLElement {

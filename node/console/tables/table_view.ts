@@ -2,7 +2,7 @@
 import {reportDownload} from '../api/activity';
 import {isConfidential} from '../api/confidentiality';
 import {correctionPage} from '../api/corrections';
-import {AnyTable, Cell, Exact, Ledger, Query, Row, Table, TableName, tableToDownload, UrlQuery, workbookToDownload} from '../api/ledger';
+import {AnyTable, Cell, Exact, fetchBytes, Ledger, Query, Row, Table, TableName, tableToDownload, UrlQuery, withQuery} from '../api/ledger';
 import {downloadNote} from '../concerns/download_note';
 import {isCertificateId} from '../formats/codes';
 import {csvText} from '../formats/csv';
@@ -170,7 +170,8 @@ export function downloadButton(save: () => Promise<void>, label = translate('csv
 /// also applies to the CSV button beside it.
 export function workbookButton(ledger: Ledger, name: 'certificates'|'parcels', query: UrlQuery): Child {
   const type = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
-  const save = async () => saveFile('certificates.xlsx', [await workbookToDownload(ledger, name, query)], type);
+  const path = withQuery(`/v1/${name}`, {...query, format: 'xlsx'});
+  const save = async () => saveFile('certificates.xlsx', [await fetchBytes(ledger, path)], type);
   return [downloadNote(), downloadButton(save, translate('table_workbook'))];
 }
 
