@@ -5,9 +5,9 @@ import {namesByCode} from '../api/participant_names';
 import {afterPriceWarning} from '../forms/price_warning';
 import {mayWriteOff} from '../records/write_offs';
 import {warningsAboutCancelled} from '../signing/completion';
+import {downloadButton} from '../tables/table_view';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
-import {icon} from '../ui/icons';
 import {card, padded} from '../ui/layout';
 import {saveFile} from '../ui/save_file';
 import {alertBox} from '../ui/status';
@@ -40,17 +40,7 @@ function showProgress(place: HTMLElement, text: string, of?: number): (done: num
 
 /// Renders a button that downloads the file that `load` returns. Any error appears beside the button.
 function fileButton(text: string, load: () => Promise<SavedFile>): HTMLElement {
-  const problem = h('span', {class: 'error', role: 'alert'});
-  const click = () => {
-    button.disabled = true;
-    replace(problem);
-    void load()
-        .then(
-            ({file, csv}) => saveFile(file, [csv], 'text/csv'), (error: unknown) => replace(problem, messageOf(error)))
-        .finally(() => button.disabled = false);
-  };
-  const button = h('button', {type: 'button', click}, icon('download'), text);
-  return h('span', {class: 'row download'}, button, problem);
+  return downloadButton(() => load().then(({file, csv}) => saveFile(file, [csv], 'text/csv')), text);
 }
 
 /// The import of one register: parsing, corrections and signing.

@@ -1,6 +1,6 @@
 // The control with which the user chooses or drops a file. It hashes and checks the file, and sends nothing.
 import {h, replace} from '../ui/dom';
-import {FieldError, messageOf} from '../ui/fields';
+import {FieldError, fileChooser, messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {fileSize, translate} from '../words/words';
 
@@ -11,13 +11,7 @@ let pickersMade = 0;
 
 /// Renders a button that opens the browser's file dialog. Returns the hidden input and its label.
 export function fileButton(name: string, text: string, receive: (file: File) => void): [HTMLInputElement, HTMLElement] {
-  const change = () => {
-    const file = input.files?.[0];
-    input.value = '';  // so that choosing the same file again fires another change event
-    if (file) receive(file);
-  };
-  const input: HTMLInputElement = h('input', {type: 'file', id: `file-${++pickersMade}`, name, change});
-  return [input, h('label', {'for': input.id, class: 'btn'}, icon('file'), text)];
+  return fileChooser({id: `file-${++pickersMade}`, name}, [icon('file'), text], receive);
 }
 
 export interface PickerOptions {

@@ -7,7 +7,7 @@ import {Presets} from '../forms/event_form';
 import {EventKind, Fields} from '../proof/wire';
 import {openDraft, propose, startEvent} from '../signing/event_workflow';
 import {Child, h, replace} from '../ui/dom';
-import {messageOf} from '../ui/fields';
+import {fileChooser, messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {card, menu, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
@@ -114,10 +114,7 @@ async function openDraftFile({ledger, done}: Context, file: File): Promise<void>
 
 /// Renders the control that opens a draft which a colleague saved as a file.
 export function draftChooser(context: Context): HTMLElement {
-  const change = () => {
-    const file = input.files?.[0];
-    if (file) void openDraftFile(context, file).finally(() => input.value = '');
-  };
-  const input: HTMLInputElement = h('input', {type: 'file', id: 'draft', accept: '.json', change});
-  return h('span', {class: 'draft-file'}, input, h('label', {'for': 'draft'}, translate('draft_open')));
+  const open = (file: File) => void openDraftFile(context, file);
+  return h(
+      'span', {class: 'draft-file'}, fileChooser({id: 'draft', accept: '.json'}, translate('draft_open'), open, ''));
 }

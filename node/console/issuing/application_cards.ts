@@ -2,11 +2,11 @@
 import {approvedApplication} from '../api/attachments';
 import {Cell, Ledger, Row} from '../api/ledger';
 import {isOwnOfficer, isOwnTrader} from '../api/office';
+import {amountOf} from '../proof/decode';
 import {lostRevisionNote} from '../records/applications';
 import {Child, link} from '../ui/dom';
 import {translate} from '../words/words';
 
-import {decimalText} from './controls';
 import {enclosuresCard} from './enclosures_card';
 import {recordedInspections} from './inspection_card';
 
@@ -17,7 +17,7 @@ export async function applicationCards(ledger: Ledger, certificate: Row<'certifi
   const application = await approvedApplication(ledger, String(number));
   if (!application) return null;
   const {id} = application;
-  const decimal = (hundredths: Cell) => hundredths ? decimalText(BigInt(hundredths)) : '';
+  const decimal = (hundredths: Cell) => hundredths ? amountOf(BigInt(hundredths)) : '';
   return [
     lostRevisionNote(application),
     enclosuresCard(application, ledger, link(`/application/${id}`, translate('application_title', {id}))),

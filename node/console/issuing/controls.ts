@@ -45,11 +45,6 @@ export function sumOf(values: (Json|undefined)[]): bigint {
   return values.reduce<bigint>((sum, value) => sum + (amountIn(value) ?? 0n), 0n);
 }
 
-/// Formats hundredths as the ledger's JSON does: 125050 becomes "1250.50".
-export function decimalText(value: bigint): string {
-  return `${value / 100n}.${String(value % 100n).padStart(2, '0')}`;
-}
-
 /// Parses a weight in carats. Throws unless it is greater than 0.
 export function parseWeight(text: string): string {
   const weight = plainAmount(text, 'weight_centicarats');

@@ -1,13 +1,14 @@
 // The certificate form's section on the goods: one line for each HS code, their totals, and the number of parcels.
 import {plainAmount, plainCount} from '../formats/values';
 import {hsCodes} from '../forms/inputs';
+import {amountOf} from '../proof/decode';
 import {Fields} from '../proof/wire';
 import {h, replace} from '../ui/dom';
 import {Answers, field} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {carats, dollars, translate, translateName} from '../words/words';
 
-import {announceInput, decimalText, entriesOf, Lines, parseWeight, Section, sectionOf, sumOf, textInput} from './controls';
+import {announceInput, entriesOf, Lines, parseWeight, Section, sectionOf, sumOf, textInput} from './controls';
 
 function goodsLine(values: Fields) {
   const code =
@@ -93,8 +94,8 @@ export function goodsSection(values: Fields, mayOmitPrices = false): Section&{
     const hasPrices = !mayOmitPrices || lines.all.some(({controls}) => controls.value_cents.value.trim() !== '');
     return {
       hs: readLines(answers, lines.all, hasPrices),
-      carats: decimalText(weight()),
-      ...hasPrices ? {usd: decimalText(value())} : {},
+      carats: amountOf(weight()),
+      ...hasPrices ? {usd: amountOf(value())} : {},
       parcels: answers.required(parcels, 'goods_parcels_missing', parseParcels),
     };
   };

@@ -1,11 +1,12 @@
 // The choice between naming the sources of a re-export or a write-off, and letting the node allocate them.
+import {amountOf} from '../proof/decode';
 import {Fields} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {Answers, choiceField} from '../ui/fields';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
-import {decimalText, entriesOf, textOf} from './controls';
+import {entriesOf, textOf} from './controls';
 import {DeclaredOrigins, declaredOrigins, declaredValues} from './declared_origins';
 import {FormContext} from './form_context';
 import {SourcePreview, sourcePreview} from './source_preview';
@@ -91,7 +92,7 @@ export class SourceChoice {
 
   private updatePreview(outline: Fields): void {
     const origins = this.declared.read(new Answers());
-    const event = {...outline, ...origins, allocated: true, carats: decimalText(this.weight())};
+    const event = {...outline, ...origins, allocated: true, carats: amountOf(this.weight())};
     this.preview.update(origins && this.weight() > 0n ? event : null);
   }
 }

@@ -1,5 +1,6 @@
 // The named sources of a re-export or a write-off: the lots of stock, and the weight that is drawn from each.
 import {plainCode} from '../formats/values';
+import {amountOf} from '../proof/decode';
 import {Fields, hundredths} from '../proof/wire';
 import {h, replace} from '../ui/dom';
 import {showLoaded} from '../ui/failures';
@@ -8,7 +9,7 @@ import {tag} from '../ui/status';
 import {afterTyping} from '../ui/typing';
 import {carats, translate} from '../words/words';
 
-import {amountIn, announceInput, decimalText, entriesOf, Lines, parseWeight, sumOf, textInput} from './controls';
+import {amountIn, announceInput, entriesOf, Lines, parseWeight, sumOf, textInput} from './controls';
 import {FormContext} from './form_context';
 import {drawableOf, Lot, StockUse} from './stock';
 import {stockPicker} from './stock_picker';
@@ -90,7 +91,7 @@ export class Sources {
   /// Like update(), and gives a single source the weight of the goods.
   followWeight(): void {
     const [line, ...others] = this.lines.all;
-    if (line && others.length === 0) line.controls.weight_centicarats.value = decimalText(this.goodsWeight());
+    if (line && others.length === 0) line.controls.weight_centicarats.value = amountOf(this.goodsWeight());
     this.update();
   }
 
@@ -171,7 +172,7 @@ export class Sources {
   private drawMissing(line: SourceLine): void {
     const weight = line.controls.weight_centicarats;
     const more = this.topUpOf(line);
-    if (more > 0n) weight.value = decimalText((amountIn(weight.value) ?? 0n) + more);
+    if (more > 0n) weight.value = amountOf((amountIn(weight.value) ?? 0n) + more);
     weight.focus();
     announceInput(weight);
   }

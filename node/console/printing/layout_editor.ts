@@ -2,6 +2,7 @@
 // millimetres. Every change is stored in the browser at once.
 import {readTextFile} from '../formats/text_file';
 import {Child, h, replace} from '../ui/dom';
+import {fileChooser} from '../ui/fields';
 import {saveFile} from '../ui/save_file';
 import {TextKey, translate} from '../words/words';
 
@@ -14,19 +15,7 @@ import {Sheet} from './sheet';
 
 /// Renders a button that opens a file picker.
 function fileButton(id: string, accept: string, text: string, open: (file: File) => void): Child {
-  const input = h('input', {
-    type: 'file',
-    id,
-    accept,
-    change: () => {
-      const file = input.files?.[0];
-      if (file) open(file);
-      input.value = '';  // so that choosing the same file again fires another change event
-    }
-  });
-  const label = h('label', {class: 'btn'}, text);
-  label.htmlFor = id;
-  return h('span', {}, input, label);
+  return h('span', {}, fileChooser({id, accept}, text, open));
 }
 
 /// Draws an image file on a canvas. Unlike an <img>, a canvas needs no URL, so the image never leaves the page.

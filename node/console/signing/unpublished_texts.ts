@@ -11,6 +11,7 @@ import {encode, Fields, fromHex, Schema, toHex} from '../proof/wire';
 import {eventTable} from '../records/event_table';
 import {fieldLabel} from '../records/labels';
 import {Child, h, replace} from '../ui/dom';
+import {fileChooser} from '../ui/fields';
 import {card, padded} from '../ui/layout';
 import {saveFile} from '../ui/save_file';
 import {alertBox} from '../ui/status';
@@ -85,16 +86,10 @@ function findingsChooser(schema: Schema, id: string, opened: (file: Fields, dige
       throw new Error(file.name);
     return opened(content, digestOfFindings(schema, content));
   };
-  const change = () => {
-    const file = input.files?.[0];
-    if (!file) return;
-    void read(file)
-        .catch(() => alertBox('blocked', translate('review_file_bad')))
-        .then((shown) => replace(result, shown));
-  };
-  const input: HTMLInputElement = h('input', {type: 'file', id, accept: '.json', change});
-  const label = h('label', {'for': id, class: 'btn'}, translate('review_file_open'));
-  return h('div', {class: 'stack'}, h('p', {}, input, label), result);
+  const open = async (file: File) =>
+      replace(result, await read(file).catch(() => alertBox('blocked', translate('review_file_bad'))));
+  const chooser = fileChooser({id, accept: '.json'}, translate('review_file_open'), open);
+  return h('div', {class: 'stack'}, h('p', {}, chooser), result);
 }
 
 function findingsTable(schema: Schema, {findings = []}: Fields): Child {

@@ -2,8 +2,8 @@
 import {ColumnName, Query, responseRowsMax, Row, tableToDownload} from '../api/ledger';
 import {concernChips} from '../concerns/chips';
 import {downloadNote} from '../concerns/download_note';
-import {decimalText} from '../issuing/controls';
 import {StockFilter} from '../issuing/stock';
+import {amountOf} from '../proof/decode';
 import {originsIn} from '../records/origins';
 import {hasWriteOffs, originsOfRow} from '../records/write_offs';
 import {downloadButton, saveCsv} from '../tables/table_view';
@@ -129,7 +129,7 @@ async function download(view: StockView, filter: StockFilter): Promise<void> {
   const labels = figures.map(([label]) => translate('stock_in_carats', {label}));
   const line = (row: Row<'stock_balances'>) =>
       [ownerName(view, row), originsOfRow(row, view.names),
-       ...figures.map(([, column]) => decimalText(BigInt(row[column] ?? 0))), String(row['lots'] ?? 0)];
+       ...figures.map(([, column]) => amountOf(BigInt(row[column] ?? 0))), String(row['lots'] ?? 0)];
   const heading = [translate('stock_owner'), translate('stock_origin'), ...labels, translate('stock_lots')];
   await saveCsv('stock-balances.csv', [heading, ...rows.map(line)]);
 }

@@ -1,8 +1,8 @@
 // The list of lots, with its filters, totals, download and the selection of lots for a re-export.
 import {concernsColumn, concernSummary} from '../concerns/chips';
 import {Assessments, loadConcerns} from '../concerns/load';
-import {decimalText} from '../issuing/controls';
 import {blockedTag, caratsLeft, declarationOf, drawableOf, isBlocked, isStopped, Lot, lotName, StockFilter, StockSummary, StockTotals} from '../issuing/stock';
+import {amountOf} from '../proof/decode';
 import {dayMs} from '../proof/wire';
 import {hasWriteOffs, mayWriteOff, originsOfRow, writeOffFormPage} from '../records/write_offs';
 import {downloadButton, saveCsv} from '../tables/table_view';
@@ -65,7 +65,7 @@ async function download({ledger, stock, showsOwner, nowMs}: StockView, filter: S
     [translate('stock_origin'), (lot) => lot.originNames.join('; ')],
     [translate('stock_since'), (lot) => lot.since.slice(0, 10)],
     [translate('stock_age_days'), (lot) => String(ageInDays(lot, nowMs))],
-    [translate('stock_left'), (lot) => decimalText(BigInt(lot.leftCenticarats))],
+    [translate('stock_left'), (lot) => amountOf(BigInt(lot.leftCenticarats))],
     [translateName('vouched_by'), (lot) => lot.motion ? declarationOf(lot) : translateName(lot.vouchedBy)],
     [translate('stock_frozen'), blocked],
     [translate('concerns'), (lot) => concernSummary(assessments(lot.source))],

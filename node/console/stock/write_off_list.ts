@@ -1,7 +1,7 @@
 // The list "Polishing and losses", from which an office can undo a write-off.
 import {choicePage, correctionPage} from '../api/corrections';
 import {ColumnName, Query, responseRowsMax, Row, Sum, tableToDownload, unlessRefused} from '../api/ledger';
-import {decimalText} from '../issuing/controls';
+import {amountOf} from '../proof/decode';
 import {choiceLabel} from '../records/labels';
 import {enteredWeight, mayWriteOff, newestFirst, originsOfRow, writeOffSources} from '../records/write_offs';
 import {downloadButton, saveCsv} from '../tables/table_view';
@@ -95,7 +95,7 @@ async function download({ledger, names}: StockView, conditions: Owner): Promise<
     [translate('field_stock_trader'), ({trader}) => names.companies.ofTrader(trader)],
     [translate('field_kind'), ({kind}) => choiceLabel(String(kind))],
     [translate('stock_origin'), (row) => originsOfRow(row, names)],
-    [translate('goods_weight'), (row) => decimalText(BigInt(enteredWeight(row)))],
+    [translate('goods_weight'), (row) => amountOf(BigInt(enteredWeight(row)))],
     [translate('field_sources'), text('sources')],
     [translate('allocated_mark'), flag('allocated')],
     [translate('write_off_undone'), flag('cancelled')],

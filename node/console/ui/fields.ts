@@ -51,6 +51,19 @@ export function choiceField(
   return {element, value: () => radios.find(({checked}) => checked)?.value};
 }
 
+/// Returns a hidden file input, and the label that opens it.
+export function fileChooser(
+    attributes: {id: string, name?: string, accept?: string}, text: Child, receive: (file: File) => void,
+    style = 'btn'): [HTMLInputElement, HTMLElement] {
+  const change = () => {
+    const file = input.files?.[0];
+    input.value = '';  // so that choosing the same file again fires another change event
+    if (file) receive(file);
+  };
+  const input: HTMLInputElement = h('input', {...attributes, type: 'file', change});
+  return [input, h('label', {'for': input.id, class: style}, text)];
+}
+
 /// Scrolls to a control or a group of controls, and focuses it.
 export function focusOn(control: HTMLElement): void {
   (control.closest('.field') ?? control).scrollIntoView({block: 'center'});

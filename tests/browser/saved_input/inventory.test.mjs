@@ -57,10 +57,7 @@ const others = {
   ],
   'settings, which are stored at each change':
       ['frame/header', 'printing/layout_editor', 'printing/officer', 'verifier'],
-  'the choice of a file or its sheet': [
-    'bulk/register', 'documents/file_picker', 'enrolment/new_key', 'evidence/verifier_view', 'governance/event_forms',
-    'signing/unpublished_texts'
-  ],
+  'the choice of a file or its sheet': ['bulk/register', 'enrolment/new_key', 'evidence/verifier_view'],
   'consent, which must be given each time': [
     'confidential/trade_report', 'forms/price_warning', 'privacy/erasure_form', 'people/officer_approval',
     'signing/review_step'
