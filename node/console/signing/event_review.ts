@@ -71,7 +71,7 @@ interface Prepared {
   draft?: Fields|undefined;  ///< the fields to save for a colleague, if they differ from `event`
   card?: Child;              ///< replaces the table of the event's fields
   warnings: Child[];
-  reviewed?: Reviewed|undefined;  ///< absent if the event has no certificate, correction or allocation
+  reviewed?: Reviewed|undefined;  ///< absent if the event has no certificate, source, correction or allocation
   hasStop?: boolean;              ///< true if the event releases goods that have a stop
   text?: PrivateText|undefined;   ///< a text that is saved as a file when the user signs
 }
@@ -128,14 +128,14 @@ async function prepare(
       draft: draftOf(event, completed),
       shown: {...plain, ...text?.fields},
       warnings: completed.warnings.map(({text}) => text),
-      reviewed: plain['number'] || correction || allocation ? {
+      reviewed: plain['number'] || plain['sources'] || correction || allocation ? {
         event: completed.typed,
         assessment: completed.assessment,
         warnings: completed.warnings,
         correction,
         allocation
       } :
-                                                              undefined,
+                                                                                  undefined,
       hasStop: completed.stops.length > 0,
       text
     };

@@ -99,9 +99,14 @@ test('an allocated write-off survives Back, a reload and a lost response, and is
 });
 
 test('a further write-off names a stopped lot, and is signed from its draft', async () => {
-  await fillWriteOff('seized', '20');
+  await fillWriteOff('polished', '20');
   await browser.choose('source_method', 'named');
   await browser.click(`[data-source="${stopped}"]`);
+  await browser.press('Continue');
+  await browser.find('.review .despite-stop');
+  assert.equal((await textsOf('.review [data-concern=duplicate_reported]')).length, 1, 'the review names the stop');
+  await browser.back();
+  await browser.choose('kind', 'seized');
   await browser.press('Continue');
   await browser.press('Save draft for a colleague');
   await officer.open('today?list=drafts');
