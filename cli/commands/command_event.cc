@@ -27,6 +27,7 @@
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "kimberlite/v1/reports.pb.h"
+#include "node/prepare/warnings/warnings.h"
 #include "proto/base/json_object.h"
 #include "proto/rules_features.h"
 #include "proto/text/event_json.h"
@@ -218,10 +219,10 @@ bool accepts_several_certificates(const EventVerb& verb) {
          std::ranges::none_of(verb.options, is_certificate_specific);
 }
 
-/// Fails if one of the certificates has a stop. None may then be signed, because the shared text of the others could
-/// reveal its price. Leaves all other errors and messages to the submissions.
-Result<void> check_batch(const Context& context, const EventVerb& verb, EventArguments arguments,
-                         const std::vector<std::string>& numbers) {
+/// Fails if the text that all events share has the price of one certificate, because each of them would publish it.
+/// Leaves all other errors and messages to the submissions.
+Result<void> check_shared_text(const Context& context, const EventVerb& verb, EventArguments arguments,
+                               const std::vector<std::string>& numbers) {
   const auto config = load_client_config(context.options);
   const auto genesis = load_home_genesis(context.options);
   if (!config || !genesis) return {};
@@ -232,8 +233,9 @@ Result<void> check_batch(const Context& context, const EventVerb& verb, EventArg
     arguments.first = number;
     EventSession session(quiet, *config, *genesis, arguments);
     auto draft = draft_of_verb(session, verb);
-    const auto reviewed = draft ? sign_draft(session, *draft) : std::unexpected(draft.error());
-    if (!reviewed && reviewed.error().field == kNumbersArgument) return std::unexpected(reviewed.error());
+    if (!draft || !prepare::may_reveal_price(draft->event)) continue;
+    const auto reviewed = sign_draft(session, *draft);
+    if (!reviewed && reviewed.error().reason == Reason::TEXT_IS_CONFIDENTIAL) return std::unexpected(reviewed.error());
   }
   return {};
 }
@@ -252,7 +254,7 @@ CommandResult submit_all(const Context& context, const EventVerb& verb, EventArg
   };
   numbers.insert(numbers.begin(), arguments.first);
   arguments.is_batch = numbers.size() > 1 && (arguments.yes || context.options.json || !can_ask(context));
-  if (arguments.is_batch) TRY(as_usage_error(check_batch(context, verb, arguments, numbers)));
+  if (arguments.is_batch) TRY(as_usage_error(check_shared_text(context, verb, arguments, numbers)));
   ExitCode code = ExitCode::kOk;
   for (const std::string& number : numbers) {
     arguments.first = number;
@@ -321,7 +323,7 @@ void add_send_options(CLI::App& command, EventArguments& arguments, bool depends
       ->needs(save);
 }
 
-void add_party_option(CLI::App& command, EventArguments& arguments, const std::string& default_party) {
+void add_signer_option(CLI::App& command, EventArguments& arguments, const std::string& default_party) {
   command
       .add_option("--as", arguments.party, "Code of the party that signs, such as BW (default: " + default_party + ")")
       ->type_name("CODE");
@@ -488,8 +490,8 @@ void define_verb(CLI::App* command, Context& context, const EventVerb& verb) {
       ->add_option(is_document ? "FILE" : absl::AsciiStrToUpper(json_name(*verb.first)), arguments->first,
                    is_document ? document_help : argument_help(*verb.first))
       ->required();
-  add_party_option(*command, *arguments,
-                   needs_signing_party(verb) ? kOnlyParty : "the party responsible for this event");
+  add_signer_option(*command, *arguments,
+                    needs_signing_party(verb) ? kOnlyParty : "the party responsible for this event");
   add_holder_option(*command, verb, arguments->holder);
   for (const EventOption& option : verb.options) add_option(*command, option, *arguments);
   if (verb.group == kCorrectionGroup || verb.event->name == "ban.amend") add_clear_option(*command, verb, *arguments);
@@ -581,7 +583,7 @@ void add_event_commands(CLI::App& app, Context& context, const std::function<boo
   send->add_option("EVENT", arguments->raw,
                    "The event as a JSON object, with its name in the field \"action\", or the path of a signed file")
       ->required();
-  add_party_option(*send, *arguments, std::string("the event's \"actor\" field, or ") + kOnlyParty);
+  add_signer_option(*send, *arguments, std::string("the event's \"actor\" field, or ") + kOnlyParty);
   send->add_option("--office,--body", arguments->holder, "Office or trader that signs")->type_name("NAME");
   add_move_option(*send, *arguments);
   add_send_options(*send, *arguments);

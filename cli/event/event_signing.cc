@@ -164,17 +164,20 @@ Result<v1::Event> void_replaced_record(EventSession& session, SignedEvent& recor
   return make_event(voiding);
 }
 
-/// Fails if the event has a stop, unless it is refused anyway.
+/// Fails if the event has a stop. An event that is refused anyway fails only for a price in its text.
 Result<void> check_not_stopped(CommandPreparer& command) {
   const prepare::Review& review = command.subject.review;
-  if (review.advice.stops.empty() || review.refusal) return {};
-  std::optional<Error> refusal;
-  command.find_move(refusal);
+  if (review.advice.stops.empty()) return {};
+  const std::string stops = absl::StrJoin(prepare::describe_stops(review.advice), " ");
+  if (std::ranges::count(review.advice.stops, prepare::kPriceInText) > 0)
+    return fail(Reason::TEXT_IS_CONFIDENTIAL, kNumbersArgument, "nothing was signed",
+                stops + " If it is no price, run the command for each number alone.");
+  std::optional<Error> refusal = review.refusal;
+  if (!refusal) command.find_move(refusal);
   if (refusal) return {};
-  const std::string number = event_certificate_number(review.event);
-  return fail(Reason::WRONG_STATE, kNumbersArgument, number + " needs a decision of its own",
-              absl::StrJoin(prepare::describe_stops(review.advice), " ") + " Run the command without " + number +
-                  ", and then for that number alone.");
+  return fail(Reason::WRONG_STATE, kNumbersArgument,
+              event_certificate_number(review.event) + " was left out, because it needs a decision of its own",
+              stops + " To go ahead, run the command for that number alone.");
 }
 
 /// Sets the review and the event to sign. Returns the events that must precede it in its envelope.
@@ -199,7 +202,7 @@ Result<std::vector<v1::Event>> review_draft(EventSession& session, const EventDr
                                      .typed = draft.typed,
                                      .office = office,
                                      .public_key = std::string(result.key.view()),
-                                     .is_of_register = is_batch,  // One --cause covers all numbers.
+                                     .shares_reason = is_batch,  // One --cause covers all numbers.
                                      .documents = documents};
   TRY_ASSIGN(result.review, command.read([&](const auto& view) { return command.preparer.review(view, intention); }));
   if (!session.status) TRY(check_signable_offline(session.genesis, draft, result.review.event));

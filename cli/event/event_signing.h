@@ -36,7 +36,8 @@ struct SignedEvent {
 
 /// Completes and signs the draft. If allocated write-offs block it, the envelope moves them first, provided that the
 /// user has allowed that or will be asked. Fails with the errors of the key, the nodes and the encryption. Offline,
-/// fails with UNAVAILABLE if a field needs the ledger. In a batch, fails with WRONG_STATE for a stop.
+/// fails with UNAVAILABLE if a field needs the ledger. In a batch, fails with TEXT_IS_CONFIDENTIAL for a
+/// price in a text, and with WRONG_STATE for any other stop.
 Result<SignedEvent> sign_draft(EventSession& session, EventDraft& draft);
 
 /// Sets the review of an event from a file. Fails with the errors of the nodes.

@@ -150,9 +150,8 @@ std::string next_step(const StateReader& state, const v1::Event& event, const st
                         format_hundredths_grouped(entry.weight_centicarats()),
                         " ct from stock. To undo it: kimberlite correct write-off ", entry.id(), " --cause REASON");
   if (event_name(event) == "review.record" && facts::is_in_force(state, RulesFeature::kReviewRounds))
-    return "Next: the team's leader or the Chair confirms the review, which counts only from then on (kimberlite "
-           "review "
-           "confirm).";
+    return "Next: the team's leader or the Chair confirms the review, which counts only from then on "
+           "(kimberlite review confirm).";
   return next_step(event_name(event));
 }
 

@@ -48,7 +48,7 @@ bool may_count_twice(const Occurrence& found) {
 
 /// The rules ask for a reason to confirm such a certificate, and giving one for this event is the user's decision.
 bool gives_own_reason(const Occurrence& found) {
-  return !found.circumstances.is_of_register && !found.circumstances.event.receipt_confirm().cause().empty();
+  return !found.circumstances.shares_reason && !found.circumstances.event.receipt_confirm().cause().empty();
 }
 
 /// An exporter knows that its own paper is genuine, and an officer decided about a source on receiving it.

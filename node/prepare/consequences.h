@@ -37,7 +37,7 @@ struct Circumstances {
   std::span<const std::string> despite = {};
   bool has_paper_history = false;  ///< True if partners may have recorded such an event before its signer connected.
   bool is_held_by_batch = false;   ///< True if the batch itself has the event that put the goods on hold.
-  bool is_of_register = false;     ///< True for a register's row, whose reason may be filled down a whole column.
+  bool shares_reason = false;      ///< True if one reason may cover many events, as in a register's column.
 };
 
 /// Sets the stops and questions of `advice`. Returns the refusal if a finding forbids signing the event.

@@ -156,9 +156,9 @@ void Preparer::assess(const LedgerView& ledger, const Intention& intention, Revi
        .despite = intention.despite,
        .has_paper_history = is_batch && !admitted_by_batch_.contains(signer.party) &&
                             end_of_paper_history(ledger.visible, signer.party, result.event),
-       .is_held_by_batch = is_batch && !intention.is_of_register && result.advice.concerns.find("held") != nullptr &&
+       .is_held_by_batch = is_batch && !intention.shares_reason && result.advice.concerns.find("held") != nullptr &&
                            is_held_by_batch(ledger, intention.office.party, result.event),
-       .is_of_register = intention.is_of_register},
+       .shares_reason = intention.shares_reason},
       result.advice);
   if (!result.refusal) result.refusal = std::move(refusal);
 }

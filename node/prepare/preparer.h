@@ -38,7 +38,7 @@ struct Intention {
   bool may_allocate = true;           ///< False for a trader, because an allocation describes the lots of all traders.
   std::size_t further_lots = 0;       ///< How many lots an allocation counts beyond those that it takes.
   bool keeps_consignee_name = false;  ///< As in SigningParty.
-  bool is_of_register = false;        ///< As in Circumstances.
+  bool shares_reason = false;         ///< As in Circumstances.
   std::span<const std::string> despite = {};  ///< As in Circumstances.
   std::span<const v1::Event> documents = {};  ///< The document.add events that follow it in its envelope.
 };

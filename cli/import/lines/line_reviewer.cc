@@ -106,7 +106,7 @@ Result<prepare::Review> LineReviewer::prepare_event(const ActiveLine& active, Su
                  .happens_today = !line.time},
       .public_key = std::string(signer.key->public_key().view()),
       .keeps_consignee_name = line.foreign_party && !line.foreign_party->name.empty(),
-      .is_of_register = line.printed != nullptr,
+      .shares_reason = line.printed != nullptr,
       .despite = despite};
   const auto use = [&](const prepare::LedgerView& view) { return preparer_.review(view, intention); };
   TRY_ASSIGN(prepare::Review reviewed, context_.read(active, use, prepare::needs_prices(stated.event)));

@@ -291,7 +291,7 @@ class RequestCompleter {
             .may_allocate = signer_.kind() == v1::KEY_KIND_BODY || party_ == request_.key,
             .further_lots = request_.events.size() == 1 ? kPreviewedLotsMax : 0,
             .keeps_consignee_name = request_.keeps_consignee_name || (one.row && one.row->keeps_consignee_name),
-            .is_of_register = one.printed() != nullptr};
+            .shares_reason = one.printed() != nullptr};
   }
 
   /// A request with a party's code names no key, and so gets no such warning.

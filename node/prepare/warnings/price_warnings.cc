@@ -48,7 +48,7 @@ std::set<std::string> numbers_in_text(std::string_view text) {
   return numbers;
 }
 
-/// Returns the reasons that a correction, a write-off or any event about a certificate, would publish.
+/// Returns the reasons that a correction, a write-off or any event about a certificate would publish.
 std::vector<std::string> published_reasons(const v1::Event& event, const google::protobuf::Message& message) {
   std::vector<std::string> reasons;
   if (event_certificate_number(event).empty() && !event.other().Is<v1::CorrectReject>() &&
@@ -106,12 +106,15 @@ bool proposes_unopened_value(const ledger::Context& rules, const std::string& id
 
 }  // namespace
 
-bool needs_prices(const v1::Event& event) {
+bool may_reveal_price(const v1::Event& event) {
   const auto content = open_event(event);
-  if (!content) return false;
-  if (!content->kind->price_fields.empty() || event.other().Is<v1::CorrectSign>()) return true;
-  return std::ranges::any_of(published_reasons(event, *content->message),
-                             [](const std::string& text) { return std::ranges::any_of(text, absl::ascii_isdigit); });
+  const auto has_digit = [](const std::string& text) { return std::ranges::any_of(text, absl::ascii_isdigit); };
+  return content && std::ranges::any_of(published_reasons(event, *content->message), has_digit);
+}
+
+bool needs_prices(const v1::Event& event) {
+  const EventKind* kind = event_kind_named(event_name(event));
+  return kind != nullptr && (!kind->price_fields.empty() || kind->name == "correct.sign" || may_reveal_price(event));
 }
 
 void add_price_warnings(const EventCheck& check) {

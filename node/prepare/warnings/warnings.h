@@ -47,6 +47,8 @@ inline constexpr std::string_view kRecordedExport = "recorded_export";
 /// The warning that a reason seems to contain a price that some of its readers may not see.
 inline constexpr std::string_view kPriceInText = "price_in_text";
 
+/// Returns false if the event cannot get kPriceInText, whatever the ledger holds.
+bool may_reveal_price(const v1::Event& event);
 /// Returns true if the warnings about the event depend on the ledger's prices. Revealing those can take a request.
 bool needs_prices(const v1::Event& event);
 

@@ -66,6 +66,13 @@ def write_off(**fields):
     )
 
 
+def replaced(lost, number):
+    return [
+        step("cert.lost", lost, actor="BW", cause="In transit"),
+        step("cert.replace", number, actor="BW", replaces=lost),
+    ]
+
+
 def hold(number):
     return step("receipt.hold", number, cause="The stones may be synthetic")
 
@@ -121,6 +128,12 @@ CASES = [
     batch_stop("a forgery", [forgery("BW-0000004"), *shipped("BW-0000004")], receipt("BW-0000004"), "number_reported"),
     batch_stop(
         "a forged paper", [forgery("NA-0000004"), paper("NA-0000004")], receipt("NA-0000004"), "number_reported"
+    ),
+    batch_stop(
+        "the replacement of a duplicate",
+        [*shipped("BW-0000006"), duplicate("BW-0000006"), *replaced("BW-0000006", "BW-0000007")],
+        receipt("BW-0000007"),
+        "duplicate_before_loss",
     ),
     Case("the remaining value", short_receipt("BW-0000021", usd="30000.00"), later_delivery("BW-0000021", "18250.00")),
     batch_stop("more than the remaining value", [], later_delivery("BW-0000021", "18250.01"), "value_exceeds"),
@@ -294,18 +307,19 @@ def faults_of_signers():
 
 
 def faults_of_several_numbers():
-    """One stop keeps all numbers back, but a refusal by the rules concerns only its own."""
-    for verb, number, cause, wanted in (
-        ("confirm", "BW-0000003", "paper", 2),
-        ("confirm", "NA-0000004", "paper", 2),
-        ("confirm", "BW-0000005", "paper", 2),
-        ("confirm", "NA-0000005", "paper", 2),
-        ("hold", "BW-0000004", "invoice of USD 48250", 2),
-        ("hold", "BW-0000004", "inspection", 0),
-        ("confirm", "BW-0000002", "paper", 1),
+    """A stop or a refusal concerns only its own number, but a price in the shared reason keeps all back."""
+    for verb, number, cause, wanted, signed in (
+        ("confirm", "BW-0000003", "paper", 2, 1),
+        ("confirm", "NA-0000004", "paper", 2, 1),
+        ("confirm", "BW-0000005", "paper", 2, 1),
+        ("confirm", "NA-0000005", "paper", 2, 1),
+        ("hold", "BW-0000004", "invoice of USD 48250", 2, 0),
+        ("hold", "BW-0000021", "invoice of 30,000", 2, 0),
+        ("hold", "BW-0000004", "inspection", 0, 2),
+        ("confirm", "BW-0000002", "paper", 1, 1),
     ):
         result = at_office(verb, "BW-0000001", number, "--cause", cause, "--dry-run")
-        if result.returncode != wanted or ("would accept" in result.stdout) == ("of its own" in result.stderr):
+        if result.returncode != wanted or result.stdout.count("would accept") != signed:
             yield f"{verb} with {number}: exit status {result.returncode}, {result.stdout} {result.stderr}"
 
 
