@@ -80,6 +80,11 @@ TEST_F(DueTest, ListsOverdueDutiesOldestFirst) {
 }
 
 TEST_F(DueTest, CommandsTakeTheNameOfAParticipant) {
+  TestLog log(test_genesis());
+  log.add_block({log.issue("BW-0000001"), log.issue("BW-0000020")});  // The gap is an anomaly.
+  log.add_block({log.sign(test::office_key("BW"), test::ship("BW-0000001"))});
+  log.add_block({log.advance_clock(parse_time("2007-06-10T12:00:00Z")->value)});
+  audit(log);
   for (const std::string command : {"due", "today", "trade", "anomalies"}) {
     ASSERT_EQ(run_command({command, "BW", "--tables", file_}), ExitCode::kOk) << err_.str();
     const std::string by_code = out_.str();
