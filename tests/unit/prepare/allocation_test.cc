@@ -323,7 +323,8 @@ TEST_F(Allocating, WarnsOfALaterLotThatTheUserNamedInAnAllocatedEntry) {
   const auto is_warned = [&](const json::object& event) {
     return json::serialize(entry(event).at("doubts")).contains("_before_receipt");
   };
-  const json::object late = issue(5, {{"origin", "BW"}, {"issue_date", then}, {"expiry_date", nullptr}});
+  const json::object late =
+      issue(5, {{"origin", "BW"}, {"issue_date", then}, {"expiry_date", nullptr}, {"late_cause", "entered late"}});
   EXPECT_TRUE(is_warned(naming(write_off(5, {{"write_off_date", then}}), 5)));
   EXPECT_TRUE(is_warned(naming(late, 5)));
   enter(late);
