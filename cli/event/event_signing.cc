@@ -168,16 +168,18 @@ Result<v1::Event> void_replaced_record(EventSession& session, SignedEvent& recor
 Result<void> check_not_stopped(CommandPreparer& command) {
   const prepare::Review& review = command.subject.review;
   if (review.advice.stops.empty()) return {};
-  const std::string stops = absl::StrJoin(prepare::describe_stops(review.advice), " ");
+  std::string stops;
+  for (const std::string& text : prepare::describe_stops(review.advice))
+    stops += text + (text.ends_with('.') ? " " : ". ");
   if (std::ranges::count(review.advice.stops, prepare::kPriceInText) > 0)
     return fail(Reason::TEXT_IS_CONFIDENTIAL, kNumbersArgument, "nothing was signed",
-                stops + " If it is no price, run the command for each number alone.");
+                stops + "If it is no price, run the command for each number alone.");
   std::optional<Error> refusal = review.refusal;
   if (!refusal) command.find_move(refusal);
   if (refusal) return {};
   return fail(Reason::WRONG_STATE, kNumbersArgument,
               event_certificate_number(review.event) + " was left out, because it needs a decision of its own",
-              stops + " To go ahead, run the command for that number alone.");
+              stops + "To go ahead, run the command for that number alone.");
 }
 
 /// Sets the review and the event to sign. Returns the events that must precede it in its envelope.
