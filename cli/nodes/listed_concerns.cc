@@ -134,7 +134,7 @@ bool ListedConcerns::has_stop(const std::string& id) const {
   if (record == records_.end()) return false;
   return std::ranges::any_of(listed_array_at(record->second, "concerns"), [](const boost::json::value& concern) {
     return concern.is_object() &&
-           text_at(concern.get_object(), "level") == facts::level_name(facts::ConcernLevel::kStop);
+           concern_level_named(text_at(concern.get_object(), "level")) == facts::ConcernLevel::kStop;
   });
 }
 
