@@ -23,6 +23,7 @@
 #include "cli/event/submission_report.h"
 #include "cli/home/token_key.h"
 #include "cli/terminal/context.h"
+#include "cli/terminal/json_output.h"
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
@@ -258,7 +259,7 @@ CommandResult submit_all(const Context& context, const EventVerb& verb, EventArg
   ExitCode code = ExitCode::kOk;
   for (const std::string& number : numbers) {
     arguments.first = number;
-    const ExitCode next = submit_one(context, submit, arguments);
+    const ExitCode next = with_json_failure(context, [&] { return submit_one(context, submit, arguments); });
     if (code == ExitCode::kOk) code = next;
     if (!check_no_pin_rejected()) break;
   }

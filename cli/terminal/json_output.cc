@@ -41,6 +41,7 @@ class OutputWatch final : public std::streambuf {
 
 ExitCode with_json_failure(const Context& context, const std::function<ExitCode()>& command) {
   if (!context.options.json) return command();
+  context.first_error.reset();
   OutputWatch watch(context.out);
   const ExitCode code = command();
   if (code == ExitCode::kOk || watch.has_output()) return code;

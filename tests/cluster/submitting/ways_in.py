@@ -61,9 +61,8 @@ def export(number="IN-0000001", **fields):
 
 
 def write_off(**fields):
-    return dict(
-        action="stock.write_off", kind="polished", carats="1.00", trader="IN-TRADER-01", allocated=True, **fields
-    )
+    usual = {"kind": "polished", "carats": "1.00", "trader": "IN-TRADER-01", "write_off_date": "2027-01-04"}
+    return {"action": "stock.write_off", "allocated": True, **usual, **fields}
 
 
 def replaced(lost, number):
@@ -188,7 +187,7 @@ def codes_in(entry):
 def by_command(event):
     status, entry = run("send", json.dumps(event), "--dry-run")
     outcome = REFUSED if status != 0 else STOPPED if entry["stops"] else SIGNED
-    return outcome, codes_in(entry), entry.get("plaintext")
+    return outcome, codes_in(entry), entry.get("plaintext", entry.get("event"))
 
 
 def by_import(file, *options):
@@ -223,7 +222,7 @@ def by_request(post, key, event, **more):
     if entry.get("plan", {}).get("step") == "hold":
         return STOPPED, {"held"}, None
     outcome = REFUSED if "refusal" in entry else STOPPED if entry["stops"] else SIGNED
-    return outcome, codes_in(entry), entry.get("plaintext")
+    return outcome, codes_in(entry), entry.get("plaintext", entry.get("event"))
 
 
 def by_posted_register(post, key, event):
@@ -301,7 +300,7 @@ def faults_of_signers():
         if (result := at_office(*command.split(), "--dry-run")).returncode != 0:
             yield f"{command}: {result.stderr}"
     licence = {"action": "licence.grant", "id": "IN-L-1", "kind": "buyer", "holder": "IN-TRADER-01"}
-    events = list_of(write_off(write_off_date="2027-01-04"), licence | {"until_date": "2027-12-31"})
+    events = list_of(write_off(), licence | {"until_date": "2027-12-31"})
     if (result := at_office("import", events, "--check")).returncode != 0:
         yield f"an import without --as: {result.stdout}"
 
@@ -321,6 +320,9 @@ def faults_of_several_numbers():
         result = at_office(verb, "BW-0000001", number, "--cause", cause, "--dry-run")
         if result.returncode != wanted or result.stdout.count("would accept") != signed:
             yield f"{verb} with {number}: exit status {result.returncode}, {result.stdout} {result.stderr}"
+    lines = at_office("--json", "confirm", "BW-0000003", "BW-0000001", "BW-0000999", "--dry-run").stdout.splitlines()
+    if [json.loads(line).get("reason") for line in lines] != ["WRONG_STATE", None, "UNKNOWN_CERTIFICATE"]:
+        yield f"a number lacks its line of JSON: {lines}"
 
 
 def faults_of_advice():
