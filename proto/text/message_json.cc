@@ -471,14 +471,17 @@ Result<boost::json::value> entry_from_text(const FieldDescriptor& field, std::st
   boost::json::object object;
   std::vector<std::string> form;
   std::string_view rest = text;
+  const bool ends_with_text = type.field(type.field_count() - 1)->name() == "text";
   for (int index = 0; index < type.field_count(); ++index) {
     const FieldDescriptor& part = *type.field(index);
     form.push_back(upper(part.has_json_name() ? part.name() : json_name(part)));
-    const std::string_view value = rest.substr(0, rest.find(':'));
+    const bool takes_rest = ends_with_text && index + 1 == type.field_count();
+    const std::string_view value = takes_rest ? rest : rest.substr(0, rest.find(':'));
     rest.remove_prefix(std::min(rest.size(), value.size() + 1));
     object[json_name(part)] = trimmed(value);
   }
-  if (std::ranges::count(text, ':') + 1 != type.field_count())
+  const auto parts = std::ranges::count(text, ':') + 1;
+  if (ends_with_text ? parts < type.field_count() : parts != type.field_count())
     return fail(Reason::BAD_REQUEST, json_name(field),
                 "\"" + std::string(text) + "\" does not have the form " + absl::StrJoin(form, ":"));
   return object;

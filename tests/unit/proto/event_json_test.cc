@@ -50,6 +50,13 @@ TEST(EventJson, ReadsAmountsDatesAndLists) {
   EXPECT_EQ(issue.expiry_day(), 13575);
 }
 
+TEST(EventJson, OnlyTheTextThatEndsAnEntryCanHaveColons) {
+  const auto& findings = *event_kind_named("review.report")->type->FindFieldByName("findings");
+  EXPECT_EQ(entry_from_text(findings, "Exports:partly:Gaps: two").value().at("text"), "Gaps: two");
+  EXPECT_FALSE(entry_from_text(findings, "Exports:partly"));
+  EXPECT_FALSE(entry_from_text(*event_kind_named("cert.issue")->type->FindFieldByName("hs_lines"), "710231:1:2:3"));
+}
+
 TEST(EventJson, ScenarioLinesSurviveTheRoundTrip) {
   std::ifstream file(KIMBERLITE_SOURCE_DIR "/deploy/quickstart/data/scenario-2007.ndjson");
   ASSERT_TRUE(file.is_open());
