@@ -219,6 +219,18 @@ Result<std::string> history_subject(const Context& context, const TableOptions& 
   return newest.empty() ? options.subject : newest;
 }
 
+/// Conditions match exactly, so the number on a paper finds no rows if the ledger writes it otherwise.
+void name_stored_numbers(const Context& context, const Query& query, TableOptions options) {
+  for (const tables::Condition& condition : query.conditions) {
+    if (!condition.column.ends_with("number")) continue;
+    options.subject = condition.value;
+    const std::string id = history_subject(context, options).value_or(condition.value);
+    const std::string_view stored = condition.column == "printed_number" ? printed_number_of(id) : id;
+    if (stored != condition.value)
+      context.err << facts::respelling_notice(condition.value, printable(stored)) << " Use that in the condition.\n";
+  }
+}
+
 /// Removes the columns that only rare cases fill, such as trade with unconnected participants, if they are empty in
 /// all rows. Also removes the page of a duty, which serves programs, and the id beside its name.
 QueryResult without_unused_columns(QueryResult result) {
@@ -438,6 +450,7 @@ CommandResult run_query(const Context& context, const TableOptions& options, std
                               : result.error().reason == Reason::NOT_FOUND && result.error().field != "table";
   if (no_rows && column == "number" && !options.offset) TRY(check_certificate_visible(context, options));
   if (!result) return refused(result.error());
+  if (no_rows && options.subject.empty()) name_stored_numbers(context, query, options);
   if (wants_all_rows && result->more) return stream_csv();
   warn_if_stale(context, result->stale_reason);
   if (options.is_trace && !options.csv && !context.options.json) {
