@@ -149,6 +149,11 @@ void Preparer::assess(const LedgerView& ledger, const Intention& intention, Revi
     result.advice = advice_from_genesis(*ledger.founding, signer, result.event);
   }
   const bool is_batch = !is_single(intention.way);
+  const auto goods = [&] { return number_key(event_certificate_number(result.event)); };
+  if (result.advice.releases_goods && !with_omitted_finding_.empty() && with_omitted_finding_.contains(goods()))
+    result.advice.warnings.push_back(make_warning(
+        kPriceInText,
+        "An earlier row about these goods was left out, because it seems to contain a price. Correct it first."));
   auto refusal = draw_consequences(
       {.way = intention.way,
        .event = result.event,
@@ -161,6 +166,8 @@ void Preparer::assess(const LedgerView& ledger, const Intention& intention, Revi
        .shares_reason = intention.shares_reason},
       result.advice);
   if (!result.refusal) result.refusal = std::move(refusal);
+  if (!result.advice.releases_goods && std::ranges::count(result.advice.stops, kPriceInText) > 0 && !goods().empty())
+    with_omitted_finding_.insert(goods());
 }
 
 Advice Preparer::advice_from_ledger(const LedgerView& ledger, const Intention& intention, const Review& result) {

@@ -98,6 +98,8 @@ class Preparer {
   std::map<std::string, Usual> usual_in_batch_;                  ///< by signing party
   /// A batch that connects a participant also declares its opening stock, and so knows which goods are in it.
   std::set<std::string> admitted_by_batch_;
+  /// The number_key() of each certificate whose hold, report or note the batch has left out for a price in its text.
+  std::set<std::string> with_omitted_finding_;
   std::set<std::string> holding_steps_;  ///< the announced events that can put goods on hold, at most one entry each
 };
 

@@ -268,13 +268,18 @@ def faults_of(case, console):
 
 
 def faults_after_stop(console):
-    """Held goods stay out of a batch, so a later event of it cannot re-export them."""
+    """Held goods stay out of a batch, so it cannot re-export them. Nor does it pass a report that it left out."""
     reexport = export(basis="reexport", origin="BW", sources=[{"number": "BW-0000003", "carats": "10.00"}])
     for is_batch in False, True:
         body = console.completion(receipt("BW-0000003"), reexport) | {"batch": is_batch}
         entry = console.call("/v1/complete", body, url=NODE)[1]["events"][1]
         if ("refusal" in entry) != is_batch:
             yield f"a re-export of held goods, with batch = {is_batch}: {entry}"
+    events = duplicate("BW-0000001") | {"found": "It states USD 16,065"}, receipt("BW-0000001")
+    if run("import", list_of(*events), "--check")[1]["can_be_sent"] != 0:
+        yield "an import confirms goods whose duplicate it has left out"
+    if not console.call("/v1/complete", console.completion(*events) | {"batch": True})[1]["events"][1]["stops"]:
+        yield "a request confirms goods whose duplicate it has left out"
 
 
 def at_office(*arguments):
@@ -332,6 +337,9 @@ def faults_of_advice():
     ):
         if advice not in (message := at_office(*arguments, "--dry-run").stderr):
             yield f"{arguments[0]}: {message}"
+    for column, stored in ("number", "NA-0004911-IN"), ("printed_number", "NA-0004911"):
+        if f" as {stored}." not in at_office("query", "certificates", f"{column}=NA-004911").stderr:
+            yield f"an empty query does not name the stored {column}"
 
 
 status, report = run("import", list_of(*(event for case in CASES for event in case.history)))
