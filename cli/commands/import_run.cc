@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "cli/event/confirmation.h"
-#include "cli/event/referenced_records.h"
 #include "cli/event/event_verbs.h"
+#include "cli/event/referenced_records.h"
 #include "cli/home/access_key.h"
 #include "cli/home/files.h"
 #include "cli/home/token_key.h"
