@@ -38,7 +38,7 @@ def shipped(number):
 
 
 def paper(number, **fields):
-    return step("cert.record", number, origins=["NA"], issue_date="2027-01-02", **goods(), **fields)
+    return step("cert.record", number, origins=["NA"], issue_date="2026-01-02", **goods(), **fields)
 
 
 def receipt(number, **fields):
@@ -61,7 +61,7 @@ def export(number="IN-0000001", **fields):
 
 
 def write_off(**fields):
-    usual = {"kind": "polished", "carats": "1.00", "trader": "IN-TRADER-01", "write_off_date": "2027-01-04"}
+    usual = {"kind": "polished", "carats": "1.00", "trader": "IN-TRADER-01", "write_off_date": "2026-01-04"}
     return {"action": "stock.write_off", "allocated": True, **usual, **fields}
 
 
@@ -207,7 +207,7 @@ def list_of(*events):
 
 
 def register_of(event):
-    cells = {name: value for name, value in event.items() if name != "action"} | {"Date of receipt": "2027-01-04"}
+    cells = {name: value for name, value in event.items() if name != "action"} | {"Date of receipt": "2026-01-04"}
     file = home / "arrivals.csv"
     with file.open("w", newline="") as output:
         csv.writer(output).writerows([cells.keys(), cells.values()])
@@ -295,7 +295,7 @@ def at_office(*arguments):
 
 def faults_of_signers():
     for command in (
-        "stock write-off polished --carats 1 --trader IN-TRADER-01 --allocated --write-off-date 2027-01-04",
+        "stock write-off polished --carats 1 --trader IN-TRADER-01 --allocated --write-off-date 2026-01-04",
         "cert report-duplicate BW-0000001 --found Mumbai",
         "incident BW-0000900 --kind FORGED_CERTIFICATE --claimed-exporter BW --goods SEIZED",
         'send {"action":"cert.arrive","number":"BW-0000001"}',
@@ -305,7 +305,7 @@ def faults_of_signers():
         if (result := at_office(*command.split(), "--dry-run")).returncode != 0:
             yield f"{command}: {result.stderr}"
     licence = {"action": "licence.grant", "id": "IN-L-1", "kind": "buyer", "holder": "IN-TRADER-01"}
-    events = list_of(write_off(), licence | {"until_date": "2027-12-31"})
+    events = list_of(write_off(), licence | {"until_date": "2026-12-31"})
     if (result := at_office("import", events, "--check")).returncode != 0:
         yield f"an import without --as: {result.stdout}"
 
