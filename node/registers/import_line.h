@@ -60,6 +60,8 @@ struct ImportLine {
   std::string stated;
   bool has_declared_weight = false;  ///< whether the register lists the printed weight apart from the received one
   bool has_generated_keys = false;   ///< whether the import added keys to the admission in `event`
+  /// Whether this is the second event of its row: the cert.ship after a cert.issue with the same `number`.
+  bool follows = false;
 };
 
 /// Sets the line's fault, and replaces its event with the event's fields, so that reports can still name the

@@ -44,7 +44,9 @@ enum class SheetKind {
 struct SkippedRow {
   std::uint64_t line{};
   std::string_view why;
-  std::string number = {};  ///< set for a cancelled certificate in a register of exports, unless another row issues it
+  /// The row's certificate number, unless another row has the same event for that certificate. For a cancelled or
+  /// hidden write-off, assign_ids() sets the id that the row would have. Empty if there is neither.
+  std::string entry = {};
 };
 
 /// A title, note or cell comment that is not imported.

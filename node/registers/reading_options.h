@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 
 #include "node/registers/mapping/saved_maps.h"
 #include "node/registers/sheet/table.h"
@@ -18,6 +19,11 @@ enum class ImportFormat { kNdjson, kSheet };
 
 /// The names of an office's companies, by pseudonym.
 using CompanyNames = std::map<std::string, std::string>;
+
+/// The values of ReadingOptions::despite. With the first, a column of dates that is empty in every row stands for
+/// today. With the second, a column that the user has dismissed is not searched for words such as "detained".
+inline constexpr std::string_view kEmptyDate = "empty_date";
+inline constexpr std::string_view kAlarmingRemark = "alarming_remark";
 
 struct ReadingOptions {
   ImportFormat format = ImportFormat::kSheet;
@@ -38,6 +44,8 @@ struct ReadingOptions {
   /// Returns true if the participant does not use the ledger, and so has no traders. It is called at most once for each
   /// participant, and may be empty.
   std::function<bool(const std::string& participant)> is_unconnected = {};
+  /// The questions that an unattended import does without. Other values are ignored, and none is saved as an answer.
+  std::set<std::string> despite = {};
 };
 
 }  // namespace kimberlite::registers

@@ -131,12 +131,12 @@ class RegisterReader {
   void forget_reissued_numbers() {
     std::multimap<std::string, SkippedRow*> cancelled;
     for (SkippedRow& row : reading_.skipped)
-      if (!row.number.empty()) cancelled.emplace(row.number, &row);
+      if (!row.entry.empty()) cancelled.emplace(row.entry, &row);
     if (cancelled.empty()) return;
     for (const ImportLine& line : lines_) {
       const auto [first, last] =
           cancelled.equal_range(line.event ? event_certificate_number(*line.event) : text_at(line.fields, kNumberKey));
-      for (auto found = first; found != last; ++found) found->second->number.clear();
+      for (auto found = first; found != last; ++found) found->second->entry.clear();
     }
   }
 
