@@ -156,6 +156,21 @@ test('a row whose reason has a price is left out', async () => {
   assert.equal(await browser.run('return document.querySelector(".review .primary")'), null);
 });
 
+test('a price in the reason for late entry must be removed before any row is signed', async () => {
+  const file = join(network.home, 'late.csv');
+  const row = (serial, day) => `IN-000090${serial},${day},EC,India,1${serial}.00,4321.00,1,710231`;
+  const headings = 'Certificate number,Date of issue,Destination,Origin,Carats,Value (USD),Parcels,HS code';
+  writeFileSync(file, [headings, row(1, '2007-03-01'), row(2, '2007-03-05')].join('\n'));
+  await open('import');
+  await browser.chooseFile('#register', file);
+  await browser.type('[name=late_cause]', 'waited for the payment of USD 4321');
+  await browser.press('Sign 2 certificates');
+  assert.match(await see('The reason seems to contain a price'), /Nothing was recorded/);
+  await browser.type('[name=late_cause]', 'waited for the payment');
+  await browser.press('Sign 2 certificates');
+  await see('Signed 2 certificates.');
+});
+
 test('an importer confirms in a batch, and records and confirms from a register', async () => {
   await signIn('IN', 'IN');
   await open('several/receipt.confirm');

@@ -16,6 +16,7 @@ import * as office from './support/office.mjs';
 import {codeFromLog, printPages} from './support/printing.mjs';
 import {signedBy} from './support/qr_code.mjs';
 import {fillRecord} from './support/record_form.mjs';
+import {countsIn} from './support/register_review.mjs';
 import {assertEqualVerdicts} from './support/register_table.mjs';
 
 const number = 'AO-0000123';
@@ -169,8 +170,8 @@ test('a register records and confirms, but never confirms goods on hold', async 
   assert.equal((await certificate('NA-0000002-IN')).state, 'held');
   await open('import');
   await browser.chooseFile('#register', file);
-  await browser.see('Already recorded: 1.');
-  assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
+  assert.equal((await countsIn(browser)).unchanged, '1');
+  assert.doesNotMatch(await browser.text(), /Sign \d/);
 });
 
 test('a register neither repeats a voided record nor confirms a record that it contradicts', async () => {
@@ -187,16 +188,15 @@ test('a register neither repeats a voided record nor confirms a record that it c
   await open('import');
   await browser.chooseFile('#register', file);
   await browser.see('A certificate with the same details (NA-0000003-IN) was recorded earlier and then voided.');
-  await browser.see('This row differs from certificate NA-0000004-IN.');
-  await browser.see('Country of origin: the file has “Namibia”, but the ledger has “Angola”.');
-  assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
+  assert.match(await textOf('.changed-rows'), /NA-0000004-IN\s+Country of origin\s+Namibia\s+Angola/);
+  assert.doesNotMatch(await browser.text(), /Sign \d/);
 
   const corrected = join(network.home, 'true-import.csv');
   writeFileSync(corrected, readFileSync(file, 'utf8').split('\n').slice(0, 2).join('\n').replace('50.00', '60.00'));
   await open('import');
   await browser.chooseFile('#register', corrected);
-  await browser.press('Sign 1 certificate');
-  await browser.see('Signed 1 certificate.');
+  await browser.press('Sign 1 receipt');
+  await browser.see('The import of 1 shipment is confirmed.');
   assert.equal((await certificate('NA-0000003-IN2')).received_centicarats, 6000);
 });
 
@@ -413,7 +413,7 @@ test('the register of an exporter that has connected attests records, and issues
   await browser.chooseFile('#register', file);
   assert.match(await textOf('.paper-history'), /match\s+1 [^]*conflict\s+1 [^]*AO-0000124-BW/);
   assert.match(await browser.text(), /nothing out of your opening stock[^]*AO-0000125\s+1 Mar 2007\s+6\.00\s+OPEN-AO/);
-  assert.match(await textOf('.difference'), /60\.00.*6\.00/);
+  assert.match(await textOf('.changed-rows'), /60\.00\s+6\.00/);
   assert.match(await textOf('.signed-rows [data-action="cert.attest"]'), /AO-0000125-IN[^]*6\.00/);
   await browser.press('Sign 1 certificate');
   await browser.find('a[href="/certificate/AO-0000125-IN"]');
@@ -423,7 +423,7 @@ test('the register of an exporter that has connected attests records, and issues
   await browser.visit(`${local.origin}/import`);
   await browser.chooseFile('#register', file);
   await browser.find('.paper-history');
-  assert.doesNotMatch(await browser.text(), /Sign \d+ certificate/);
+  assert.doesNotMatch(await browser.text(), /Sign \d/);
   await browser.press('Show all that partners recorded');
   await browser.see('confirm as genuine, or contest');
 });

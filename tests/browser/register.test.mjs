@@ -10,6 +10,7 @@ import {Browser} from './support/browser.mjs';
 import {LocalConsole} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
 import {issue, keyFile, rowsAt, send} from './support/office.mjs';
+import {countsIn} from './support/register_review.mjs';
 import {workbook} from './support/workbook.mjs';
 
 const network = await startNetwork({validators: ['AE', 'IN']});
@@ -126,13 +127,13 @@ test('invalid rows do not block valid ones, and can be downloaded for correction
   issue('IN-0000321', 'EC');
   await browser.press('Sign 3 certificates');
   await browser.see('Signed 2 certificates.');
-  await browser.see('2 rows were not recorded');
+  assert.match(await browser.text(), /1 changed row[^]*IN-0000321[^]*1 row was not recorded[^]*Atlantis/);
   const saved = await browser.savedBy('Download rows with errors');
   assert.match(saved, /IN-0000321[^]*differs from certificate IN-0000321[^]*IN-0000323/);
   assert.doesNotMatch(saved, /IN-0000322/);
 
   await drop('again.csv', [names, ...rows].join('\n'));
-  await browser.see('Already recorded: 2');
+  assert.equal((await countsIn(browser)).unchanged, '2');
 });
 
 test('after a lost connection, a retry resends the same envelopes', async () => {
@@ -267,15 +268,15 @@ test('rows are assessed again at signing: a new check is shown first, and a new 
     send('BW', {action: 'cert.ship', number, seals: ['S-1']});
   }
   await drop('changing.csv', ['Certificate,Carats received', ...numbers.map((one) => `${one},1500.00`)].join('\n'));
-  await browser.see('Sign 3 certificates');
+  await browser.see('Sign 3 receipts');
   send('IN', {action: 'cert.note', number: numbers[0], text: 'wet parcel'});
-  await browser.press('Sign 3 certificates');
+  await browser.press('Sign 3 receipts');
   await browser.see('The ledger has changed since these rows were checked.');
-  assert.match(await browser.text(), /BW-0000371, line 2[^]*wet parcel[^]*Sign 3 certificates/);
+  assert.match(await browser.text(), /BW-0000371, line 2[^]*wet parcel[^]*Sign 3 receipts/);
   assert.equal((await certificate(numbers[2])).state, 'shipped');
   send('IN', {action: 'cert.second_paper', number: numbers[1], found: 'at the airport'});
-  await browser.press('Sign 3 certificates');
-  await browser.see('Signed 2 certificates.');
+  await browser.press('Sign 3 receipts');
+  await browser.see('The import of 2 shipments is confirmed.');
   assert.match(await browser.text(), /1 row was not recorded[^]*BW-0000372, line 3[^]*at the airport/);
   assert.equal((await certificate(numbers[1])).state, 'shipped');
 });
@@ -301,7 +302,7 @@ test('a row releases held goods only through the form for that one receipt', asy
   assert.match(await browser.text(), /BW-0000376, line 3[^]*torn seal[^]*BW-0000377, line 4[^]*torn seal/);
   await decide();
   await browser.see('1 row will not be signed');
-  await browser.press('Sign 1 certificate');
+  await browser.press('Sign 1 receipt');
   await browser.see('1 row was not recorded');
   assert.deepEqual(await states(), ['confirmed', 'confirmed', 'held']);
   await decide();
@@ -350,8 +351,8 @@ test('an office that only imports confirms its arrivals from its own list', asyn
     writeFileSync(path('arrivals.csv'), `Certificate,Exporting country,Carats received\n${number},India,1499.50\n`);
     await port.press('Import spreadsheet');
     await port.chooseFile('#register', path('arrivals.csv'));
-    await port.press('Sign 1 certificate');
-    await port.see('Signed 1 certificate.');
+    await port.press('Sign 1 receipt');
+    await port.see('The import of 1 shipment is confirmed.');
   } finally {
     await port.close();
   }

@@ -108,7 +108,7 @@ test('a register shows its errors, and its valid rows are signed', async () => {
   await browser.press('Upload a spreadsheet');
   await browser.chooseFile('#register', `${home}/register.csv`);
   await browser.press('Review rows');
-  await browser.see('If the ledger is wrong, open the certificate and choose “Correct a mistake”');
+  await browser.find(`.changed-rows a[href="/correct?record=certificate/${number}"]`);
   await browser.see('could mean 2007-02-01 or 2007-01-02');
   await browser.press('Sign 2 certificates');
   await browser.see('Signed 2 certificates.');

@@ -4,7 +4,6 @@ import {Ledger, Row as TableRow} from '../api/ledger';
 import {namesByCode} from '../api/participant_names';
 import {afterPriceWarning} from '../forms/price_warning';
 import {mayWriteOff} from '../records/write_offs';
-import {warningsAboutCancelled} from '../signing/completion';
 import {downloadButton} from '../tables/table_view';
 import {Child, h, replace} from '../ui/dom';
 import {messageOf} from '../ui/fields';
@@ -12,16 +11,17 @@ import {card, padded} from '../ui/layout';
 import {saveFile} from '../ui/save_file';
 import {alertBox} from '../ui/status';
 import {clearNotice} from '../ui/step';
-import {actionLabel, count, translate} from '../words/words';
+import {count, translate} from '../words/words';
 
 import {answersCard} from './register_answers';
 import {forgetAnswer, storeAnswer, storedLayouts, storeLayout} from './register_corrections';
-import {differenceTexts, faultLines} from './register_differences';
+import {differencesOf, faultLines} from './register_differences';
 import {findOnlyOnLedger} from './register_history';
 import {columnMapping, FieldsByName, questionForm, refusedFields} from './register_questions';
 import {Answer, emptyRegister, isStatistics, Reading, Register, Request, SavedFile} from './register_reading';
-import {CheckedRegister, fileSummary, reviewRegister} from './register_review';
-import {dryRunRows, Row} from './register_rows';
+import {reviewRegister} from './register_review';
+import {dryRunRows, isPossibleEdit, Row} from './register_rows';
+import {CheckedRegister, fileSummary, fileTitle} from './register_summary';
 import {loadVocabulary} from './register_values';
 
 const accepted = '.csv,.tsv,.txt,.xlsx,.xlsm,.ods,text/csv';
@@ -83,7 +83,7 @@ class RegisterImport {
         return this.show(reading, fields, undefined, isAdjusting);
       const onProgress =
           showProgress(progress, translate('register_judging', {count: count(lines.length)}), lines.length);
-      const rows = await dryRunRows(this.ledger, 'register', lines, onProgress);
+      const rows = await dryRunRows(this.ledger, 'register', lines, {onProgress});
       const checked = await this.checked(reading, rows);
       if (isCurrent()) this.show(reading, fields, checked, isAdjusting);
     } catch (error) {
@@ -139,13 +139,13 @@ class RegisterImport {
     const questions = questionForm(source, table?.questions ?? [], needed, fields, names, answer);
     const button =
         h('button', {type: 'button', class: !questions && 'primary', click: review}, translate('register_review'));
-    const title = [h('bdi', {}, this.register.name), table?.event ? h('small', {}, actionLabel(table.event)) : null];
     const ready = checked && h('div', {class: 'ready'}, padded(fileSummary(checked), h('p', {}, button)));
     const adjust = (answers: Answer[]) => void this.correct(table?.layout, answers, true);
     const remembered =
         table && answersCard(table, namesByCode(this.participants), (one) => void this.forget(table.layout, one));
     replace(
-        this.element, card(title, ready, this.sheetChoice(reading)), questions, remembered,
+        this.element, card(fileTitle(this.register.name, reading), ready, this.sheetChoice(reading)), questions,
+        remembered,
         table && table.columns.length > 0 ? columnMapping(table, fields, names, isAdjusting, adjust) : null);
     if (isAdjusting) return;
     if (questions)
@@ -156,16 +156,18 @@ class RegisterImport {
 
   private async checked(reading: Reading, rows: Row[]): Promise<CheckedRegister> {
     const vocabulary = await loadVocabulary(this.ledger, namesByCode(this.participants), rows, reading.companies);
-    const cancelled = new Set(reading.table?.left_out.flatMap(({number}) => number ?? []));
-    const textOf =
-        (row: Row) => [...faultLines(row, reading), ...differenceTexts(row, reading, vocabulary.countries)].join(' ');
-    const problems = () => rows.filter(({fault}) => fault).map((row) => ({line: row.line, text: textOf(row)}));
+    const differences = (row: Row) =>
+        differencesOf(row, reading, vocabulary.countries).map((one) => translate('register_difference', one));
+    const textOf = (row: Row) => [...faultLines(row, reading), ...differences(row)].join(' ');
+    // In a file of its own, a possible edit would pass as new.
+    const problems = () =>
+        rows.filter((row) => row.fault && !isPossibleEdit(row)).map((row) => ({line: row.line, text: textOf(row)}));
     return {
       fileName: this.register.name,
       reading,
       rows,
       vocabulary,
-      cancellations: await warningsAboutCancelled(this.ledger, [...cancelled]),
+      lateCause: '',
       onlyOnLedger: await findOnlyOnLedger(this.ledger, rows),
       saveFaults: () =>
           fileButton(translate('register_correct'), () => this.register.problems(this.request, problems()))

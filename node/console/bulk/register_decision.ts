@@ -16,11 +16,13 @@ function openForm(ledger: Ledger, row: Row, signed: () => void): void {
     return openRecordingDraft({...source.record, exporter_name: name, exporter_address: address});
   // The node's other defaults stay out, because a copied weight would pass as measured, and allocated lots as tracked.
   const resolved = Object.entries(event).filter(([field]) => field === 'number' || field.endsWith('_date'));
-  const values = {...source.event, ...Object.fromEntries(resolved)};
+  const isShipment = source.shipment?.event['action'] === event['action'];
+  const values = {...(isShipment ? source.shipment : source)?.event, ...Object.fromEntries(resolved)};
   if (plan?.step === 'hold') values['number'] = String(plan.values?.['id']);
   const presets = {values, hidden: values['number'] ? ['number', 'exporter'] : [], draft: true};
   const done = () => {
-    Object.assign(row, {fault: '', onLedger: true});
+    const unshipped = {fault: translate('register_receipt_changed_export'), stops: [], wasRecorded: true};
+    Object.assign(row, source.shipment && !isShipment ? unshipped : {fault: '', onLedger: true});
     signed();
   };
   const names = isOwnOfficer(ledger) ? [namesOf(row)] : undefined;

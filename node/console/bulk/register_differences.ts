@@ -21,9 +21,9 @@ function valueText(key: string, text: string, countries: Map<string, string>): s
   return text.replace(/\w+/g, (word) => countries.get(word) ?? words.get(word) ?? word);
 }
 
-/// Returns a sentence for each column in which the row contradicts the ledger. `countries` has names by code.
-export function differenceTexts({plan}: Row, reading: Reading, countries: Map<string, string>): string[] {
-  return (plan?.differences ?? []).map(({field, row, ledger}) => translate('register_difference', {
+/// Returns each column in which the row contradicts the ledger, with both values. `countries` has names by code.
+export function differencesOf({plan}: Row, reading: Reading, countries: Map<string, string>) {
+  return (plan?.differences ?? []).map(({field, row, ledger}) => ({
                                          column: headingOf(reading, field),
                                          row: valueText(field, row, countries),
                                          recorded: valueText(field, ledger, countries)

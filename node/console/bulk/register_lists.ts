@@ -1,6 +1,6 @@
 // Keeps the review of a register readable if it has thousands of rows.
 import {Child, h, replace} from '../ui/dom';
-import {count, TextKey, translate} from '../words/words';
+import {actionLabel, count, TextKey, translate} from '../words/words';
 
 /// A list shows this many items, and the others on request.
 export const shownMax = 100;
@@ -37,6 +37,10 @@ export function paged<Item>(items: Item[], render: (items: Item[]) => Child): HT
   replace(place, pages > 1 ? page(0) : render(items));
   return place;
 }
+
+/// Renders the names of events, for the line below a card's title.
+export const eventNames = (actions: unknown[]) =>
+    h('small', {}, [...new Set(actions)].filter(Boolean).map((action) => actionLabel(String(action))).join(' · '));
 
 /// Formats ascending line numbers, as in "2–5, 9".
 export function lineRanges(lines: number[]): string {

@@ -10,9 +10,9 @@ import {originNames, originsOf} from '../records/origins';
 import {Child, h, replace} from '../ui/dom';
 import {card, facts} from '../ui/layout';
 import {afterTyping} from '../ui/typing';
-import {actionLabel, carats, count, day, dollars, translate} from '../words/words';
+import {carats, count, day, dollars, translate, translateCount} from '../words/words';
 
-import {paged} from './register_lists';
+import {eventNames, paged} from './register_lists';
 import {isStatistics, Mark, markNames} from './register_reading';
 import {Row} from './register_rows';
 import {isWriteOff} from './register_stock';
@@ -113,9 +113,7 @@ function searcher(vocabulary: Vocabulary): (rows: ReviewedRow[], text: string) =
 export function rowsOverview(ledger: Ledger, open: Row[], vocabulary: Vocabulary): HTMLElement {
   const rows = [...open.filter((row) => !hasPassed(row)), ...open.filter(hasPassed)].map(
       (row) => ({row, events: eventsOf(vocabulary.schema, row)}));
-  const [action, ...otherActions] =
-      new Set(rows.flatMap(({events}) => events).map(({event}) => String(event['action'])));
-  const namesActions = otherActions.length > 0;
+  const actions = [...new Set(rows.flatMap(({events}) => events).map(({event}) => String(event['action'])))];
   const matching = searcher(vocabulary);
   const [status, table] = [h('p', {role: 'status'}), h('div')];
   let selected = rows;
@@ -123,7 +121,7 @@ export function rowsOverview(ledger: Ledger, open: Row[], vocabulary: Vocabulary
     const found = matching(selected, search.value);
     const counts = {shown: count(found.length), count: count(rows.length)};
     replace(status, found.length < rows.length ? translate('register_filtered', counts) : null);
-    replace(table, found.length > 0 ? paged(found, (some) => rowTable(some, vocabulary, namesActions)) : null);
+    replace(table, found.length > 0 ? paged(found, (some) => rowTable(some, vocabulary, actions.length > 1)) : null);
   };
   const search = h('input', {type: 'search', autocomplete: 'off', input: afterTyping(draw)});
   const legend = legendOf(rows, (some) => {
@@ -133,10 +131,10 @@ export function rowsOverview(ledger: Ledger, open: Row[], vocabulary: Vocabulary
   draw();
   const isEncrypted = open.some((row) => valueField in ((row.record ?? row).toSign ?? {}));
   const content =
-      h('div', {class: 'rows-overview'}, isStatistics(action) ? null : totalsOf(ledger, rows, vocabulary),
+      h('div', {class: 'rows-overview'}, isStatistics(actions[0]) ? null : totalsOf(ledger, rows, vocabulary),
         isEncrypted ? h('p', {class: 'pad'}, translate('register_encrypted')) : null, legend,
         rows.length >= searchedRowsMin ? h('label', {class: 'pad row noprint'}, translate('register_search'), search) :
                                          null,
         status, table);
-  return card(namesActions ? translate('register_rows') : actionLabel(action ?? ''), content);
+  return card([translateCount('register_rows', rows.length), eventNames(actions)], content);
 }

@@ -8,9 +8,6 @@ import {ForeignParty} from '../api/office';
 import {Fields} from '../proof/wire';
 import {RowDetails} from '../signing/completion';
 import {ListedNames} from '../signing/listed_names';
-import {count, translate} from '../words/words';
-
-import {isWriteOff, writeOffRowsMax} from './register_stock';
 
 /// Timeout for parsing a file.
 const parseTimeoutMs = 180_000;
@@ -44,10 +41,11 @@ export interface Line extends RowDetails {
   record_marks?: Record<string, Mark>;
   foreign_party?: ForeignParty;
   companies?: ListedNames['companies'];  ///< those of the reading's companies that this line names
-  writeOffIds?: string[];                ///< those of the whole file, if this line is a write-off
+  shipment?: Line|undefined;  ///< the line that follows this one, if its row of exports has a date of shipment
+  isDifferent?: boolean;      ///< true if the user has answered that the row is no edit of the entry that it resembles
 }
 
-export interface Reading extends Pick<api.RegisterReading, 'sheet'|'sheets'|'notices'> {
+export interface Reading extends Pick<api.RegisterReading, 'sheet'|'sheets'|'notices'|'missing_entries'> {
   companies?: Record<string, ForeignParty>;  ///< the office's own traders that the file describes, by pseudonym
   lines: Line[];
   table?: TableReading;  ///< absent if the file is NDJSON
@@ -83,12 +81,10 @@ function addCompaniesToLines({lines, companies = {}}: Reading): void {
   }
 }
 
-function addWriteOffIds({lines}: Reading): void {
-  const writeOffs = lines.filter(isWriteOff);
-  if (writeOffs.length > writeOffRowsMax)
-    throw new Error(translate('register_many_write_offs', {count: count(writeOffRowsMax)}));
-  const ids = writeOffs.flatMap(({event: {id}}) => id ? [String(id)] : []);
-  for (const line of writeOffs) line.writeOffIds = ids;
+/// Returns one line for each row of the file.
+function withShipments(lines: Line[]): Line[] {
+  const shipments = new Map(lines.filter(({follows}) => follows).map((one) => [one.line, one]));
+  return lines.filter(({follows}) => !follows).map((one) => ({...one, shipment: shipments.get(one.line)}));
 }
 
 /// An uploaded register. It holds a copy of the bytes, so later edits to the file have no effect.
@@ -105,8 +101,8 @@ export class Register {
   /// Parses the register. Throws Refusal if the file as a whole is unreadable.
   async read(request: Request): Promise<Reading> {
     const response = await this.post({...request}) as Reading & TableReading;
+    response.lines = withShipments(response.lines);
     addCompaniesToLines(response);
-    addWriteOffIds(response);
     return response.layout ? {...response, table: response} : response;
   }
 

@@ -31,13 +31,24 @@ export interface Row {
   assessment: Assessment;
   stops: string[];  ///< the codes of the concerns and warnings for which the node leaves the row out
   onLedger: boolean;
-  waits: boolean;           ///< true if the row is unchecked, because an earlier part of the file must be signed first
-  signed?: Uint8Array;      ///< the signed envelope, which may already have been sent
-  savedInput?: string[];    ///< the ids of the row's saved input, if it was typed into a form
-  record?: Row|undefined;   ///< the event that must record the row's printed certificate first
-  isOnlyRecorded: boolean;  ///< true if the receipt will not be confirmed after `record`
-  wasRecorded?: boolean;    ///< true if the row's printed certificate is on the ledger
+  waits: boolean;          ///< true if the row is unchecked, because an earlier part of the file must be signed first
+  signed?: Uint8Array;     ///< the signed envelope, which may already have been sent
+  savedInput?: string[];   ///< the ids of the row's saved input, if it was typed into a form
+  record?: Row|undefined;  ///< the event that must first record the row's printed certificate, or issue its certificate
+  isOnlyRecorded: boolean;  ///< true if the receipt or the shipment will not be signed after `record`
+  wasRecorded?: boolean;    ///< true if the row's certificate is on the ledger
 }
+
+/// Returns a text about a row with two events, in the wording for an export if the second is a shipment.
+export function twoEventText(
+    key: 'register_records'|'register_records_only'|'register_recorded_only'|'register_receipt_changed',
+    {source}: Row): string {
+  return translate(source.shipment ? `${key}_export` : key);
+}
+
+export const isChanged = ({plan}: Row) => plan?.class === 'changed';
+export const isPossibleEdit = ({plan}: Row) => plan?.why === 'possible_edit';
+export const isLate = ({plan}: Row) => plan?.late === true;
 
 /// A reason to leave a row out. Only a concern has a title.
 interface Stop {
@@ -70,6 +81,7 @@ function uncheckedRow(ledger: Ledger, source: Line): Row {
     fault: eventRefusalMessage(event['action'], fault) || (isOthers ? translate('register_actor', {who: actor}) : ''),
     field: fault?.field ?? '',
     reason: '',
+    plan: undefined,
     warnings: [],
     assessment: notChecked,
     stops: [],
@@ -99,14 +111,17 @@ async function applyResult(check: EncryptionCheck, row: Row, completed: Complete
 /// record that must precede it has a stop.
 export const isStopped = ({stops, reason, plan}: Row) => stops.length > 0 && (!reason || plan?.step === 'reject');
 
+/// Returns true if a correction can give the ledger the row's values, and no other explanation is more likely.
+export const isCorrectable = (plan?: RowPlan) =>
+    Boolean(plan?.values?.['remedy']) && plan?.why !== 'several_deliveries';
+
 /// Returns why the event is not signed with the others, or "" if it is.
 function obstacleTo(completed: Completed): string {
   const {plan, refusal, onLedger} = completed;
   const stopped = onLedger ? '' : stopsOf(completed, new Map()).map(({text}) => text).join(' ');
   if (!refusal || (stopped && plan?.step === 'reject')) return stopped;
   if (completed.allocation) return refusalWith(refusal, completed.allocation).message;
-  if (plan?.values?.['remedy'] && plan.why !== 'several_deliveries')
-    return translate('register_correctable', plan.values);
+  if (isCorrectable(plan)) return translate('register_correctable', plan?.values);
   // The node rejects a receipt's row with the refusal of the record that must precede it.
   const {action} = completed.event;
   const refused = action === 'receipt.confirm' && plan?.step === 'reject' && !plan.why ? 'cert.record' : action;
@@ -114,7 +129,7 @@ function obstacleTo(completed: Completed): string {
 }
 
 /// Like applyResult(), with the row's plan. A row that must first record its certificate gets the verdict on that
-/// event, because its receipt can be completed for signing only afterwards.
+/// event, because its receipt or shipment can be completed for signing only afterwards.
 async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed): Promise<void> {
   const isHeld = completed.plan?.step === 'hold';
   row.plan = completed.plan;
@@ -126,7 +141,7 @@ async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed)
   await applyResult(check, record, completed.record);
   const obstacle = obstacleTo(completed);
   const cause = completed.refusal?.reason === 'ACKNOWLEDGEMENT_MISSING' ? translate('register_needs_cause') : obstacle;
-  const text = `${translate('register_records_only')} ${isHeld ? '' : cause}`.trim();
+  const text = `${twoEventText('register_records_only', row)} ${isHeld ? '' : cause}`.trim();
   Object.assign(row, {
     record,
     event: completed.event,
@@ -138,11 +153,37 @@ async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed)
   });
 }
 
+/// Like applyPlan(), for a row of exports. Its event is the shipment, unless that is on the ledger, or the certificate
+/// is left out.
+async function applyExport(check: EncryptionCheck, row: Row, issue: Completed, shipment: Completed): Promise<void> {
+  if (shipment.onLedger || obstacleTo(issue)) return applyPlan(check, row, issue);
+  if (!issue.onLedger) {
+    const late = issue.plan?.late || (shipment.plan?.late && !obstacleTo(shipment));
+    return applyPlan(check, row, {...shipment, record: issue, plan: {...issue.plan as RowPlan, late: Boolean(late)}});
+  }
+  const plan = {...issue.plan, ...shipment.plan as RowPlan, values: {...issue.plan?.values, ...shipment.plan?.values}};
+  await applyPlan(check, row, {...shipment, plan, warnings: [...issue.warnings, ...shipment.warnings]});
+  if (row.fault) row.wasRecorded = true;
+}
+
+const linesOf = ({source}: Row) => source.shipment ? [source, source.shipment] : [source];
+
 /// The result has no company's name, because another government's node may complete the row.
-function detailsOf(ledger: Ledger, {source}: Row): RowDetails {
-  const {record, record_fault, has_declared_weight, day, stated} = source;
-  const isNamed = Boolean(source.foreign_party?.name) && isOwnOfficer(ledger);
-  return {record, record_fault, has_declared_weight, day, stated, consignee_named: isNamed || undefined};
+function detailsOf(ledger: Ledger, line: Line): RowDetails {
+  const {record, record_fault, has_declared_weight, day, stated, register, follows} = line;
+  const match = line.isDifferent ? {} : line.match;
+  const isNamed = Boolean(line.foreign_party?.name) && isOwnOfficer(ledger);
+  return {
+    record,
+    record_fault,
+    has_declared_weight,
+    day,
+    stated,
+    register,
+    follows,
+    match,
+    consignee_named: isNamed || undefined
+  };
 }
 
 /// Returns the names that the office's records get once the row is on the ledger.
@@ -151,64 +192,89 @@ export function namesOf({event, plan, source: {foreign_party: party, companies =
   return {foreign: party ? [{number, ...party}] : [], companies};
 }
 
-/// Has the node fill in defaults for the lines, and dry-run them. A row with `stops` is faulty. Calls `onProgress` with
-/// the number of rows checked so far.
+interface DryRunOptions {
+  lateCause?: string|undefined;  ///< without it, late rows count as valid, but the ledger would refuse their events
+  onProgress?: (done: number) => void;  ///< gets the number of rows checked so far
+}
+
+/// Has the node fill in defaults for the lines, and dry-run them. A row with `stops` is faulty.
 export async function dryRunRows(
-    ledger: Ledger, way: 'register'|'batch', lines: Line[], onProgress?: (done: number) => void): Promise<Row[]> {
+    ledger: Ledger, way: 'register'|'batch', lines: Line[],
+    {lateCause, onProgress}: DryRunOptions = {}): Promise<Row[]> {
   const rows = lines.map((line) => uncheckedRow(ledger, line));
   const open = rows.filter(({fault}) => !fault);
   const check = new EncryptionCheck(ledger);
-  const sizeOf = (row: Row) => jsonBytesOf([row.event, detailsOf(ledger, row)]);
+  const sizeOf = (row: Row) => jsonBytesOf(linesOf(row).map((line) => [line.event, detailsOf(ledger, line)]));
   let done = 0;
-  const ofFile = {write_off_ids: lines.find(({writeOffIds}) => writeOffIds)?.writeOffIds};
-  const bytesMax = requestBytesMax - jsonBytesOf(ofFile);
   const request = async (some: Row[]) => {
-    const details = some.map((row, at) => ({...detailsOf(ledger, row), ...at === 0 ? ofFile : {}}));
-    const options = way === 'register' ? {rows: details} : {isBatch: true};
-    const completed = await complete(ledger, some.map(({event}) => event), {...options, isDryRun: true});
-    await forEachConcurrently([...completed.entries()], ([at, one]) => applyPlan(check, some[at] as Row, one));
+    const sent = some.flatMap(linesOf);
+    const options =
+        way === 'register' ? {rows: sent.map((line) => detailsOf(ledger, line)), lateCause} : {isBatch: true};
+    const completed = await complete(ledger, sent.map(({event}) => event), {...options, isDryRun: true});
+    await forEachConcurrently(some, (row) => {
+      const [first, shipment] = linesOf(row).map((line) => completed[sent.indexOf(line)]) as [Completed, Completed?];
+      return shipment ? applyExport(check, row, first, shipment) : applyPlan(check, row, first);
+    });
     onProgress?.(done += some.length);
   };
   let hasUnsigned = false;
-  for (const part of allocationParts(open, sizeOf, bytesMax, requestEventsMax)) {
+  for (const part of allocationParts(open, sizeOf, requestBytesMax, requestEventsMax)) {
     for (const row of part) row.waits = hasUnsigned;
-    if (!hasUnsigned) await forEachConcurrently(rowBatches(part, sizeOf, bytesMax, requestEventsMax), request);
+    if (!hasUnsigned) await forEachConcurrently(rowBatches(part, sizeOf, requestBytesMax, requestEventsMax), request);
     hasUnsigned ||= openRows(part).length > 0;
   }
   return rows;
 }
 
-/// Returns true if the row, or at least its printed certificate, is on the ledger.
+/// Returns true if the row, or at least its certificate, is on the ledger.
 export const isRecorded = ({onLedger, wasRecorded = false}: Row) => onLedger || wasRecorded;
+
+/// Returns true if the row is not faulty, and none of its events has a signature.
+export const isUnsigned = ({fault, signed, record}: Row) => !fault && !signed && !record?.signed;
 
 /// Returns the rows that can be signed.
 export function openRows(rows: Row[]): Row[] {
   return rows.filter((row) => !row.fault && !row.onLedger && !row.waits);
 }
 
-/// Dry-runs the rows that have waited for an earlier part of the file, and updates them.
-export async function checkNextPart(ledger: Ledger, rows: Row[]): Promise<void> {
-  const waiting = rows.filter(({waits}) => waits);
-  const current = await dryRunRows(ledger, 'register', waiting.map(({source}) => source));
-  waiting.forEach((row, at) => Object.assign(row, current[at]));
+/// Dry-runs the rows that are still to be signed or checked, and updates them. The `answered` rows join them, with the
+/// user's answer about the entry that each resembles. Changes nothing if it throws.
+export async function checkRemainingRows(
+    ledger: Ledger, rows: Row[], answered: Row[] = [], isDifferent = false): Promise<void> {
+  const remaining = rows.filter((row) => answered.includes(row) || (isUnsigned(row) && !row.onLedger));
+  const lines = remaining.map((row) => answered.includes(row) ? {...row.source, isDifferent} : row.source);
+  const current = await dryRunRows(ledger, 'register', lines);
+  remaining.forEach((row, at) => Object.assign(row, current[at]));
 }
 
 /// Returns true if the row would now be signed with other contents, or has a stop, check or warning that `reviewed`
-/// lacks.
+/// lacks. The review shows the shared reason for late entry in its own field.
 function needsReview(row: Row, reviewed: Row): boolean {
-  const contents = ({event, record, isOnlyRecorded, assessment}: Row) =>
-      JSON.stringify([event, record?.event, isOnlyRecorded, assessment.failed, assessment.unchecked]);
+  const contents = (one: Row) => JSON.stringify(
+      [one.event, one.record?.event, one.isOnlyRecorded, isLate(one), one.assessment.failed, one.assessment.unchecked],
+      (key, value: unknown) => key === 'late_cause' && isLate(one) ? undefined : value);
   const alerts = ({assessment}: Row) =>
       assessment.concerns.filter(({level}) => level !== 'note').map(({level, text}) => `${level} ${text}`);
   return contents(row) !== contents(reviewed) || hasNewWarning(row.warnings, reviewed.warnings) ||
       alerts(row).some((alert) => !alerts(reviewed).includes(alert));
 }
 
+/// Returns why the row cannot have the shared reason for late entry, or undefined if nothing speaks against that.
+function objectionToLateCause(row: Row): string|undefined {
+  if (!isLate(row)) return undefined;
+  const refused = [row.record, row].find((one) => one?.field === 'late_cause');
+  return refused?.fault ?? row.warnings.find(({code}) => code === 'price_in_text')?.text;
+}
+
 /// Dry-runs the valid rows of a register again, unless they are signed already, and updates them. A row that is now
-/// refused or stopped becomes faulty. Returns true if the user must review the others again.
-export async function reassessRegister(ledger: Ledger, rows: Row[]): Promise<boolean> {
-  const unsigned = rows.filter(({fault, waits, signed, record}) => !fault && !waits && !signed && !record?.signed);
-  const current = await dryRunRows(ledger, 'register', unsigned.map(({source}) => source));
+/// refused or stopped becomes faulty. Returns true if the user must review the others again. Throws, and changes
+/// nothing, if the user must reword `lateCause`.
+export async function reassessRegister(ledger: Ledger, rows: Row[], lateCause: string): Promise<boolean> {
+  // In a list of events, what a row means can depend on the earlier rows that are on the ledger.
+  const unsigned = rows.filter((row) => isUnsigned(row) && !row.waits && !(row.onLedger && row.source.register));
+  const current = await dryRunRows(ledger, 'register', unsigned.map(({source}) => source), {lateCause});
+  const objection = current.map(objectionToLateCause).find(Boolean);
+  if (objection) throw new Error(objection);
   const changed = unsigned.filter((row, at) => {
     const now = current[at] as Row;
     return openRows([now]).length > 0 && (row.onLedger || needsReview(now, row));

@@ -15,7 +15,7 @@ import {Progress} from '../ui/progress';
 import {count, translate} from '../words/words';
 
 import {rowBatches} from './register_batches';
-import {dryRunRows, namesOf, openRows, Row} from './register_rows';
+import {dryRunRows, namesOf, openRows, Row, twoEventText} from './register_rows';
 
 /// Batch limits for /v1/envelopes, whose request body may be at most 128 KiB.
 const sentBytesMax = 110 * 1024;
@@ -62,28 +62,28 @@ async function closeAnswered(ledger: Ledger, answered: Row[]): Promise<void> {
     if (openRows(rows).length === 0) await closeSignature(ledger, signature, rows.map(outcomeOf));
 }
 
-/// Records the printed certificates of the rows that need it, and dry-runs their receipts, which can then name the ids.
-async function recordFirst(ledger: Ledger, rows: Row[]): Promise<void> {
+/// Records or issues the certificates of the rows that need it, and then dry-runs their receipts or shipments.
+async function recordFirst(ledger: Ledger, rows: Row[], progress: Progress, lateCause?: string): Promise<void> {
   const waiting = rows.flatMap((row) => row.record ? [{row, record: row.record}] : []);
   if (waiting.length === 0) return;
-  await signRows(ledger, waiting.map(({record}) => record), () => undefined);
+  await signRows(ledger, waiting.map(({record}) => record), progress);
   for (const {row, record} of waiting) row.fault = record.fault;
   const recorded = waiting.filter(({record}) => record.onLedger);
-  const receipts = await dryRunRows(ledger, 'register', recorded.map(({row}) => row.source));
+  const receipts = await dryRunRows(ledger, 'register', recorded.map(({row}) => row.source), {lateCause});
   // Another node can be a block behind. The rows are unchanged, so the user can try again.
   if (receipts.some(({record}) => record)) throw new Error(translate('register_node_behind'));
   recorded.forEach(({row}, at) => {
     const receipt = receipts[at] as Row;
     const isReviewed = !row.isOnlyRecorded && JSON.stringify(receipt.event) === JSON.stringify(row.event);
-    if (!isReviewed && !receipt.onLedger) receipt.fault ||= translate('register_receipt_changed');
+    if (!isReviewed && !receipt.onLedger) receipt.fault ||= twoEventText('register_receipt_changed', row);
     Object.assign(row, receipt, {wasRecorded: true});
   });
 }
 
 /// Signs and submits the rows, and marks each as on the ledger or refused. Throws if the connection fails; a second
 /// call resends the same envelopes, so nothing is recorded twice.
-export async function signRows(ledger: Ledger, rows: Row[], progress: Progress): Promise<void> {
-  await recordFirst(ledger, openRows(rows));
+export async function signRows(ledger: Ledger, rows: Row[], progress: Progress, lateCause?: string): Promise<void> {
+  await recordFirst(ledger, openRows(rows), progress, lateCause);
   const unsent = openRows(rows);
   for (const {check} of new Set(unsent.flatMap((row) => signatures.get(row) ?? []))) await check.run();
   let done = rows.length - unsent.length;

@@ -3,9 +3,6 @@
 import {batches} from '../api/batches';
 import {Fields} from '../proof/wire';
 
-/// Each request carries the ids of all write-offs in the file, so that the node can tell an edited row from a new one.
-export const writeOffRowsMax = 2_000;
-
 export const isWriteOff = ({event}: {event: Fields}) => event['action'] === 'stock.write_off';
 
 export function awaitsSources({event}: {event: Fields}): boolean {

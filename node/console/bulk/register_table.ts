@@ -10,7 +10,7 @@ import {tag} from '../ui/status';
 import {actionLabel, amount, translate} from '../words/words';
 
 import {Mark} from './register_reading';
-import {Row} from './register_rows';
+import {isLate, Row, twoEventText} from './register_rows';
 import {ReviewedEvent, Value, valuesOf, Vocabulary} from './register_values';
 
 export interface ReviewedRow {
@@ -58,7 +58,7 @@ function checksOf(row: Row, countries: Map<string, string>): Child {
     warnings.length > 0 ? tag('attention', translate('register_has_warning')) : null,
     failed || concerns.length + unchecked.length > 0 ? concernChips(assessment) : null,
     notes.map((note) => h('small', {}, concernText(note, countries))),
-    row.isOnlyRecorded ? h('small', {}, translate('register_records_only')) : null
+    row.isOnlyRecorded ? h('small', {}, twoEventText('register_records_only', row)) : null
   ];
 }
 
@@ -105,7 +105,8 @@ export function rowTable(rows: ReviewedRow[], vocabulary: Vocabulary, namesActio
       h('tr', {'data-action': action},
         h('th', {scope: 'row', rowspan: details.length > 0 && 2}, subject && markedValue(line, subject),
           namesActions ? h('small', {class: 'action'}, actionLabel(action)) : null,
-          isFirst ? h('small', {}, translate('register_line', {line: row.line})) : null),
+          isFirst ? h('small', {}, translate('register_line', {line: row.line})) : null,
+          isFirst && isLate(row) ? tag('waiting', translate('register_late')) : null),
         columns.map((column) => valueCell(line, column)),
         h('td', {'data-label': translate('register_check')},
           h('div', {}, isFirst ? checksOf(row, vocabulary.countries) : null))),

@@ -14,7 +14,7 @@ import {Child, h} from '../ui/dom';
 import {capitalized, count, periodName, translate} from '../words/words';
 
 import {Mark} from './register_reading';
-import {isRecorded, Row} from './register_rows';
+import {isLate, isRecorded, Row} from './register_rows';
 
 /// What is needed to show values in words.
 export interface Vocabulary {
@@ -64,10 +64,11 @@ const assumedDates: Record<string, string> = {
   'receipt.confirm': 'receipt_date'
 };
 
-function reviewedEvent(
-    schema: Schema, {event, toSign = event, filled}: Row, ofReader: Record<string, Mark> = {}): ReviewedEvent {
+function reviewedEvent(schema: Schema, row: Row, ofReader: Record<string, Mark> = {}): ReviewedEvent {
+  const {event, toSign = event, filled} = row;
   // An event that cannot carry an encrypted value is signed without its prices.
   const {[valueField]: _, ...shown} = valueField in toSign ? event : toSign;
+  if (isLate(row)) delete shown['late_cause'];  // the review has one field for it, which the user can still edit
   const marks = new Map<string, [string, Mark]>();
   for (const [name, mark] of [...Object.entries(ofReader), ...filled.map((one): [string, Mark] => [one, 'filled'])]) {
     const isOrigin = originFields.includes(name) && statesOrigins(schema, event);
@@ -84,9 +85,11 @@ function reviewedEvent(
 
 /// Returns the events that a valid row signs, in order.
 export function eventsOf(schema: Schema, row: Row): ReviewedEvent[] {
+  const {marks, record_marks: recordMarks, shipment} = row.source;
+  const isShipment = shipment?.event['action'] === row.event['action'];
   return [
-    ...row.record ? [reviewedEvent(schema, row.record, row.source.record_marks)] : [],
-    ...row.isOnlyRecorded ? [] : [reviewedEvent(schema, row, row.source.marks)]
+    ...row.record ? [reviewedEvent(schema, row.record, shipment ? marks : recordMarks)] : [],
+    ...row.isOnlyRecorded ? [] : [reviewedEvent(schema, row, isShipment ? shipment?.marks : marks)]
   ];
 }
 

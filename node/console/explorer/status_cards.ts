@@ -2,11 +2,11 @@
 import {Status} from '../api/ledger';
 import {healthOf, Validator, validatorsOf} from '../api/network_health';
 import {healthSentence} from '../records/health_summary';
-import {Child, h, link} from '../ui/dom';
-import {card, emptyState, facts} from '../ui/layout';
+import {h, link} from '../ui/dom';
+import {card, emptyState, facts, figure} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
-import {count, language, moment, TextKey, translate, translateCount} from '../words/words';
+import {count, language, moment, translate, translateCount} from '../words/words';
 
 import {blockLink, Context, digest, epochLink, explanation, partyLink} from './context';
 
@@ -25,16 +25,15 @@ export function healthAlert(status: Status): HTMLElement {
 }
 
 export function totals(status: Status): HTMLElement {
-  const total = (label: TextKey, value: Child, note?: Child) =>
-      h('div', {}, h('dt', {}, translate(label)), h('dd', {}, value, note ? h('small', {}, note) : null));
   const time = moment(status.block_time);
   const latest = status.clock === 'replay' ? translate('block_latest_real', {time}) : translate('block_latest', {time});
   return h(
       'dl', {class: 'card stats'},
-      status.final_height > 0 ? total('node_height', blockLink(status.final_height), latest) :
-                                total('node_height', count(0)),
-      total('node_leaves', count(status.log_size), translate('node_leaves_note')),
-      total('node_pool', count(status.pool_envelopes)), total('node_signatures', count(status.checkpoint_signatures)));
+      status.final_height > 0 ? figure('node_height', blockLink(status.final_height), latest) :
+                                figure('node_height', count(0)),
+      figure('node_leaves', count(status.log_size), translate('node_leaves_note')),
+      figure('node_pool', count(status.pool_envelopes)),
+      figure('node_signatures', count(status.checkpoint_signatures)));
 }
 
 export function validatorsCard(context: Context): HTMLElement {

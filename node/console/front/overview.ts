@@ -7,7 +7,7 @@ import {isUnconnected} from '../api/unconnected';
 import {contactLink} from '../checking/verdict';
 import {healthSentence, healthTag} from '../records/health_summary';
 import {Child, h, link} from '../ui/dom';
-import {card, emptyState} from '../ui/layout';
+import {card, emptyState, figure} from '../ui/layout';
 import {tag} from '../ui/status';
 import {count, day, moment, optionalText, regionName, TextKey, translate, translateName} from '../words/words';
 
@@ -17,10 +17,6 @@ type NameOf = (code: Cell) => string;
 const measuresMax = 5;
 /// The kinds of measure under which some trade continues.
 const partialMeasures = ['monitored_export', 'partial_export'];
-
-function figure(label: TextKey, value: Child, note?: Child): HTMLElement {
-  return h('div', {}, h('dt', {}, translate(label)), h('dd', {}, value, note ? h('small', {}, note) : null));
-}
 
 function participantsFigure(ledger: Ledger, participants: Row<'participants'>[]): HTMLElement {
   const members = participants.filter((row) => !ledger.hasPassed(row['withdrawn']));

@@ -38,7 +38,7 @@ export function numberSection(context: FormContext, defaults: Fields, given: Fie
   });
   const late =
       h('details', {class: 'stack', open: lateCause.value !== ''}, h('summary', {}, translate('late_entry')),
-        field(translate('late_entry_reason'), lateCause, {hint: translate('late_entry_hint'), isOptional: true}));
+        field(translate('field_late_cause'), lateCause, {hint: translate('late_entry_hint'), isOptional: true}));
   issued.addEventListener('input', () => {
     if (issued.value && issued.value < textOf(defaults['issue_date'])) late.open = true;
   });

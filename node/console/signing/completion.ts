@@ -44,6 +44,9 @@ export interface RowDetails {
   has_declared_weight?: boolean|undefined;
   day?: string|undefined;
   stated?: Fields|undefined;  ///< what the row says about an existing certificate; it is compared, and never signed
+  register?: boolean|undefined;
+  follows?: boolean|undefined;  ///< true for the shipment of a certificate that the same row issues
+  match?: api.RowMatch|undefined;
   consignee_named?: true|undefined;  ///< set by the console if the office's records will name the consignee
 }
 
@@ -81,11 +84,15 @@ type CompletedJson = Omit<api.CompletedEvent, 'record'|'event'|'plaintext'|'conc
 export const requestBytesMax = 100 * 1024;
 export const requestEventsMax = 250;
 
+/// Lets the rules accept late rows before the user has given a reason. It never becomes part of an event here.
+const lateCauseStandIn = 'to be given';
+
 /// What a request tells the node besides its events.
 export interface CompletionOptions {
   isDryRun?: boolean;                    ///< also dry-runs the events in order
   isBatch?: boolean;                     ///< true if the user signs the events without deciding on each
   rows?: RowDetails[]|undefined;         ///< marks the events as the rows of a register, and has one entry for each
+  lateCause?: string|undefined;          ///< the reason for those of `rows` that are entered late
   hasConsigneeName?: boolean|undefined;  ///< true if the office's records will name the certificate's consignee
 }
 
@@ -121,7 +128,7 @@ function post(ledger: Ledger, request: object): Promise<unknown> {
   return ledger.request('/v1/complete', new TextEncoder().encode(body), {headers});
 }
 
-function warningFrom(json: WarningJson): Warning {
+export function warningFrom(json: WarningJson): Warning {
   const {number, field} = json.values;
   return {code: json.doubt, text: localizeWarning(json), number: String(number ?? ''), field: String(field ?? '')};
 }
@@ -131,8 +138,15 @@ function attestationOf({carats = null}: Fields, {number = null, revision = null}
   return {action: 'cert.attest', number, carats, revision};
 }
 
-function completedFrom(sent: Fields, response: CompletedJson, row?: RowDetails): Completed {
-  const typed = row && response.plan?.step === 'attest' ? attestationOf(sent, response.event) : sent;
+/// Returns the event of a row. The node decides whether it has a reason for late entry, but never supplies the text.
+function rowEventOf({late_cause: own, ...sent}: Fields, {plan, event}: CompletedJson, lateCause?: string): Fields {
+  if (plan?.step === 'attest') return attestationOf(sent, event);
+  const cause = event['late_cause'] && (own || lateCause);
+  return cause ? {...sent, late_cause: cause} : sent;
+}
+
+function completedFrom(sent: Fields, response: CompletedJson, row?: RowDetails, lateCause?: string): Completed {
+  const typed = row ? rowEventOf(sent, response, lateCause) : sent;
   const {event = {}, plaintext = event, seed, dropped, filled = [], doubts = [], stops = [], refusal} = response;
   const value = event[valueField] as Fields | undefined;
   const warnings = doubts.filter(({level}) => !level).map(warningFrom);
@@ -151,41 +165,27 @@ function completedFrom(sent: Fields, response: CompletedJson, row?: RowDetails):
     allocation: response.allocation,
     move: response.move && {events: response.move.events as Fields[], warnings: response.move.doubts.map(warningFrom)},
     plan: response.plan,
-    record: response.record && completedFrom(row?.record ?? {}, response.record),
+    record: response.record && completedFrom(row?.record ?? {}, response.record, {}, lateCause),
   };
 }
 
 /// Returns the events with defaults filled in by the node. Values that the user entered are kept unchanged. Throws
 /// Refusal. It sends no confidential price to another government's node unless the user has agreed to that.
 export async function complete(ledger: Ledger, typed: Fields[], options: CompletionOptions = {}): Promise<Completed[]> {
-  const {isDryRun, isBatch, rows, hasConsigneeName} = options;
+  const {isDryRun, isBatch, rows, lateCause, hasConsigneeName} = options;
   const schema = maySendPrices(ledger) ? undefined : await ledger.schema();
   // What a row states has its prices in the same fields as the event that records a certificate.
   const records = rows?.flatMap(({record = {}, stated}) => [record, {...stated, action: 'cert.record'}]) ?? [];
   if (schema && [...typed, ...records].some((event) => hasPrice(schema, event)))
     throw new Refusal('VALUE_NOT_ENCRYPTED', '', translate('foreign_node_title'));
   const request = {events: typed, rows, batch: isBatch, 'try': isDryRun, consignee_named: hasConsigneeName};
-  const {events} = await post(ledger, request) as {events: CompletedJson[]};
-  return events.map((one, at) => completedFrom(typed[at] ?? {}, one, rows?.[at]));
+  const {events} = await post(ledger, {...request, late_cause: rows && (lateCause || lateCauseStandIn)}) as
+      {events: CompletedJson[]};
+  return events.map((one, at) => completedFrom(typed[at] ?? {}, one, rows?.[at], lateCause));
 }
 
 /// Returns the texts of the node's warnings about an event that is not reviewed with reviewEvent(). Throws Refusal.
 export async function warningsAbout(ledger: Ledger, event: Fields, options: CompletionOptions = {}): Promise<string[]> {
   const [completed] = await complete(ledger, [event], options);
   return completed?.warnings.map(({text}) => text) ?? [];
-}
-
-/// The maximum number of cancelled certificates in one request.
-const cancelledMax = 1_000;
-
-/// Returns a warning for each of these certificates that a register marks as cancelled, although the ledger does not.
-/// Throws Refusal.
-export async function warningsAboutCancelled(ledger: Ledger, numbers: string[]): Promise<Warning[]> {
-  const warnings: Warning[] = [];
-  for (let at = 0; at < numbers.length; at += cancelledMax) {
-    const request = {events: [], cancelled: numbers.slice(at, at + cancelledMax)};
-    const {cancelled = []} = await post(ledger, request) as {cancelled?: WarningJson[]};
-    warnings.push(...cancelled.map(warningFrom));
-  }
-  return warnings;
 }

@@ -5,7 +5,7 @@ import {Ledger} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
 import {remedyLink, withoutEventNames} from '../forms/refusals';
 import {Child, h, replace} from '../ui/dom';
-import {messageOf} from '../ui/fields';
+import {FieldError, messageOf, showErrors} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {pageHead} from '../ui/layout';
 import {Progress, progressBar} from '../ui/progress';
@@ -24,9 +24,16 @@ export interface OmittedRow {
   actions?: Child;  ///< buttons
 }
 
+/// A field that the user fills in above the Sign button.
+export interface SigningInput {
+  element: HTMLElement;
+  errors: () => FieldError[];  ///< any error prevents the signature
+}
+
 export interface Signing {
   label: string;    ///< the button's text, which begins with "Sign" and names the action
   meaning?: Child;  ///< what the user states by signing
+  input?: SigningInput|undefined;
   isIrreversible?: boolean;
   overridesStop?: boolean;  ///< true if the events release goods that have a stop
   /// Signs and sends, and then leaves the review. If it throws, the review shows the error and the user can call it
@@ -40,6 +47,7 @@ export interface Signing {
 export interface Review {
   title?: string|undefined;
   lead?: Child;
+  comparison?: Child;  ///< of a file with the ledger; it precedes the omitted rows
   omitted?: {title: string, note?: string, rows: OmittedRow[]};
   concerns?: Child;  ///< the stops and checks of what will be signed
   warnings?: Child[];
@@ -49,11 +57,11 @@ export interface Review {
   isNarrow?: boolean;          ///< true for the width of a form
 }
 
-export const omittedItem = ({title, text, actions}: OmittedRow) =>
+const omittedItem = ({title, text, actions}: OmittedRow) =>
     h('li', {class: 'row'}, h('div', {class: 'grow'}, h('b', {}, title), text ? h('p', {}, text) : null),
       actions ? h('div', {class: 'row noprint'}, actions) : null);
 
-function omittedCard({omitted}: Review): HTMLElement|null {
+export function omittedCard(omitted: Review['omitted']): HTMLElement|null {
   if (!omitted || omitted.rows.length === 0) return null;
   return h(
       'section', {class: 'card blocked omitted'},
@@ -118,6 +126,7 @@ function signButton(
     ledger: Ledger, signing: Signing, mayProceed: () => Promise<boolean>, status: HTMLElement,
     problem: HTMLElement): HTMLButtonElement {
   const sign = async () => {
+    if (signing.input && showErrors(signing.input.element, signing.input.errors())) return;
     const review = button.closest('.review');
     // While the events are being sent, no other control may change or resend them.
     const controls =
@@ -179,7 +188,7 @@ function signingCard(ledger: Ledger, signing: Signing): HTMLElement {
   const saveDraft = () =>
       void signing.saveDraft?.().catch((error: unknown) => replace(problem, alertBox('blocked', messageOf(error))));
   return h(
-      'section', {class: 'card pad stack sign-card noprint'},
+      'section', {class: 'card pad stack sign-card noprint'}, signing.input?.element,
       h('div', {}, signerHeading(ledger), signing.meaning ? h('p', {}, signing.meaning) : null,
         h('p', {}, translate('signature_is_permanent'))),
       confirmations(signing, button), guard.element, problem,
@@ -195,8 +204,9 @@ export function showReview(ledger: Ledger, place: HTMLElement, review: Review): 
   replace(
       place,
       h('div', {class: `review stack${review.isNarrow ? ' narrow' : ''}`, 'data-mark': translate('draft_mark')},
-        pageHead(title, {lead: h('span', {class: 'while-unsigned'}, lead)}), omittedCard(review), review.concerns,
-        warningsBox(review), content, signing ? signingCard(ledger, signing) : null));
+        pageHead(title, {lead: h('span', {class: 'while-unsigned'}, lead)}), review.comparison,
+        omittedCard(review.omitted), review.concerns, warningsBox(review), content,
+        signing ? signingCard(ledger, signing) : null));
   onStepClosed(place, () => void (signing?.mayBeRecorded() && reportAfterReview(ledger)));
   scrollTo(0, 0);
   place.querySelector('h1')?.focus({preventScroll: true});

@@ -1,5 +1,5 @@
 // The building blocks of a page: its heading, cards, lists of facts, tabs, menus and empty states.
-import {count, translate} from '../words/words';
+import {count, TextKey, translate} from '../words/words';
 
 import {Child, h} from './dom';
 import {icon} from './icons';
@@ -36,6 +36,11 @@ export function facts(pairs: [string, Child][]): HTMLElement {
   const given = pairs.filter(([, value]) => value !== null && value !== undefined && value !== '');
   return h(
       'dl', {class: 'pad facts'}, given.map(([label, value]) => h('div', {}, h('dt', {}, label), h('dd', {}, value))));
+}
+
+/// Renders one headline figure of a <dl> with the class "stats".
+export function figure(label: TextKey, value: Child, note?: Child): HTMLElement {
+  return h('div', {}, h('dt', {}, translate(label)), h('dd', {}, value, note ? h('small', {}, note) : null));
 }
 
 /// Renders a number beside a heading, tab or link. An urgent count is red. Null is a number that could not be loaded.

@@ -10,6 +10,7 @@ import {importConsole} from '../support/console_modules.mjs';
 import {invite} from '../support/enrolment.mjs';
 import {startNetwork} from '../support/network.mjs';
 import {keyFile, rowsAt} from '../support/office.mjs';
+import {countsIn} from '../support/register_review.mjs';
 import {workbook} from '../support/workbook.mjs';
 
 const canadianLot = (name) => `[[lots]]\nlot = "${name}"\nholder = "IN"\norigin = "CA"\ncarats = "250.00"\n`;
@@ -201,8 +202,8 @@ test('a long sheet of write-offs is signed in parts, and only once', async () =>
   await browser.see('Signed 251 write-offs.');
 
   await upload(sheet('8.00'));
-  await browser.see('Already recorded: 250.');
-  await browser.see('may be an edited version');
+  assert.equal((await countsIn(browser)).unchanged, '250');
+  await browser.see('Is line 252 the same write-off as');
   const stock = await rowsAt(network.nodes.IN, 'stock?origin=CA');
   assert.deepEqual(stock.map(({source, left_centicarats: left}) => [source, left]), [['CA-2', 24_300]]);
 
@@ -224,5 +225,5 @@ test('a re-export without sources is allocated after one answer, and a shortfall
   await browser.press('Sign 1 certificate');
   await browser.see('Signed 1 certificate.');
   await upload(file);
-  await browser.see('Already recorded: 1.');
+  assert.equal((await countsIn(browser)).unchanged, '1');
 });

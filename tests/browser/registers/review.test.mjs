@@ -10,6 +10,7 @@ import {Browser} from '../support/browser.mjs';
 import {startNetwork} from '../support/network.mjs';
 import {issue, keyFile, send} from '../support/office.mjs';
 import {fillRecord} from '../support/record_form.mjs';
+import {cellsIn, loggedEvents, logSize} from '../support/register_review.mjs';
 
 const network = await startNetwork({
   validators: ['IN'],
@@ -32,16 +33,6 @@ async function upload(...lines) {
   await browser.chooseFile('#register', file);
 }
 const submitAnswers = () => browser.click('form.questions button[type=submit]');
-const logSize = async () => (await (await fetch(`${address}/v1/status`)).json()).log_size;
-
-/// Returns the events in the log from the index `from` on, as the node decodes them.
-async function loggedEvents(from) {
-  const end = new RegExp(`"index":${await logSize() - 1},.*\n`);
-  let text = '';
-  for await (const part of (await fetch(`${address}/v1/log?from=${from}`)).body.pipeThrough(new TextDecoderStream()))
-    if (end.test(text += part)) break;
-  return [...text.matchAll(/^data: (.*)\n/gm)].flatMap(([, data]) => JSON.parse(data).events ?? []);
-}
 
 /// Returns the events on the review's page, each with the text and the marks of its fields.
 async function reviewedEvents() {
@@ -164,7 +155,7 @@ test('a receipt that is completed differently after its certificate was recorded
     };
   });
   const from = await logSize();
-  await browser.press('Sign 1 certificate');
+  await browser.press('Sign 1 receipt');
   await browser.see('The receipt is no longer the one that you checked.');
   await browser.see('1 row was not completed');
   await browser.see('The names and addresses are saved');
@@ -176,8 +167,11 @@ test('a row that contradicts the ledger names each column and both values', asyn
   send('BW', {action: 'cert.ship', number: 'BW-0000011', seals: ['S-1']});
   await upload('Certificate,Carats received,Country of origin,Seals', 'BW-0000011,1500.00,Angola,S-2');
   const difference = 'Country of origin: the file has “Angola”, but the ledger has “Botswana”.';
-  await browser.see(difference);
-  await browser.see('Seals: the file has “S-2”, but the ledger has “S-1”.');
+  await browser.see('1 changed row');
+  assert.deepEqual(
+      (await cellsIn(browser, '.changed-rows tbody tr'))
+          .map(([, , column, ...values]) => [column.split('\n')[0], ...values.slice(0, 2)]),
+      [['Country of origin', 'Angola', 'Botswana'], ['Seals', 'S-2', 'S-1']]);
   assert.doesNotMatch(await browser.text(), /Sign 1/);
   assert.ok((await browser.savedBy('Download rows with errors')).includes(difference));
 });
@@ -312,7 +306,7 @@ test('a long register has pages and a search, and its legend finds the marked ro
 test('errors get advice that fits a file, and their rows are counted', async () => {
   await upload(
       `${exportHeadings},Sources`, `${exportRow(101).replace('101.25', '101.75')},`, `${exportRow(151)},AO-0000001/2`);
-  await browser.see('If the ledger is wrong, open the certificate and choose “Correct a mistake”.');
+  await browser.find('.changed-rows a[href="/correct?record=certificate/IN-0000101"]');
   await browser.see('Correct the cell in the column “Sources”.');
   assert.match(await browser.text(), /Certificates in the file: 2 .*could not be read \(1\)/);
   assert.doesNotMatch(await browser.text() + await browser.savedBy('Download rows with errors'), /next available/);
@@ -320,7 +314,9 @@ test('errors get advice that fits a file, and their rows are counted', async () 
 
 test('a file of cancelled rows says so, and points out the certificates that are still valid', async () => {
   await upload(`${exportHeadings},Cancelled`, `${exportRow(101)},yes`, `${exportRow(152)},yes`);
-  await browser.see('IN-0000101: This certificate is cancelled in your file, but still valid on the ledger.');
+  await browser.see('1 changed row');
+  assert.match(
+      await browser.text(), /IN-0000101\s+Status\s+This certificate is cancelled in your file, but still valid/);
   assert.match(await browser.text(), /All rows in this file were skipped[^]*2–3 \(cancelled or detained\)/);
   assert.doesNotMatch(await browser.text(), /IN-0000152/);
 });

@@ -58,6 +58,7 @@ const others = {
   'settings, which are stored at each change':
       ['frame/header', 'printing/layout_editor', 'printing/officer', 'verifier'],
   'the choice of a file or its sheet': ['bulk/register', 'enrolment/new_key', 'evidence/verifier_view'],
+  'the reason for late entry in a review, which a reload discards with its file': ['bulk/register_review'],
   'consent, which must be given each time': [
     'confidential/trade_report', 'forms/price_warning', 'privacy/erasure_form', 'people/officer_approval',
     'signing/review_step'

@@ -6,6 +6,7 @@ import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 
 import {network} from './network.mjs';
+import {cellsIn, countsIn} from './register_review.mjs';
 
 const goods = (carats, hs = '710231') => ({carats, usd: '9000.00', parcels: 2, hs: [{hs, carats, usd: '9000.00'}]});
 const by = (actor, action, more) => ({actor, action, ...more});
@@ -33,19 +34,19 @@ function registers(day) {
     {
       before: [recorded()],
       rows: [arrival({declared: '60.00'})],
-      verdicts: [[/^declared_carats: /, /Declared carats: the file has “60.00”, but the ledger has “100.00”/]],
+      verdicts: [[/^declared_carats: /, /Declared carats\s+60.00\s+100.00/]],
       states: 'arrived'
     },
     {
       before: [recorded()],
       rows: [arrival({issued: '2007-02-28'})],
-      verdicts: [[/^issue_date: /, /Date of issue: the file has “28 Feb 2007”, but the ledger has/]],
+      verdicts: [[/^issue_date: /, /Date of issue\s+28 Feb 2007\s+\d+ Mar 2007/]],
       states: 'arrived'
     },
     {
       before: [recorded(), confirmed],
       rows: [arrival({origin: 'AO'})],
-      verdicts: [[/^origin: /, /Countries of origin: the file has “Angola”, but the ledger has “Namibia”/]],
+      verdicts: [[/^origin: /, /Countries of origin\s+Angola\s+Namibia/]],
       states: 'confirmed'
     },
     {
@@ -207,10 +208,10 @@ async function importInConsole(browser, file, answers) {
         Object.values(answers));
     await browser.click('form.questions button[type=submit]');
   }
-  await browser.find('.review');
-  const [review, checks, rows] = await browser.run(`const all = (selector) => [...document.querySelectorAll(selector)];
-    return [document.querySelector('.review').innerText, all('.review .concern.check').map((one) => one.dataset.concern),
-            all('.review tbody tr').map((row) => [!!row.querySelector('.check, .stop'), row.innerText])];`);
+  const known = Number((await countsIn(browser)).unchanged);
+  const [checks, rows] = await browser.run(`const all = (selector) => [...document.querySelectorAll(selector)];
+    return [all('.review .concern.check').map((one) => one.dataset.concern),
+            all('.signed-rows tbody tr').map((row) => [!!row.querySelector('.check, .stop'), row.innerText])];`);
   for (const [hasAlert, text] of rows) assert.ok(!hasAlert || !text.includes('Passed'), text);
   if (rows.length > 0) {
     await browser.click('.review button.primary');
@@ -219,7 +220,9 @@ async function importInConsole(browser, file, answers) {
   const texts = await browser.run(`return [...document.querySelectorAll('.omitted li')].map((one) => one.innerText)`);
   const leftOut =
       texts.flatMap((text) => /, line \d+/.test(text) ? [[Number(/, line (\d+)/.exec(text)[1]), text]] : []);
-  return {leftOut: new Map(leftOut), known: Number(/Already recorded: (\d+)/.exec(review)?.[1] ?? 0), checks};
+  const changed =
+      (await cellsIn(browser, '.changed-rows tbody tr')).map(([line, ...cells]) => [Number(line), cells.join(' ')]);
+  return {leftOut: new Map([...leftOut, ...changed.reverse()]), known, checks};
 }
 
 /// Imports every register with both clients, and asserts the verdicts. `browser` is signed in as India's office at

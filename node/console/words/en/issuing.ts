@@ -112,7 +112,6 @@ export const issuingTexts = {
   date_of_issue: 'Date of issue',
   date_of_expiry: 'Valid until',
   late_entry: 'Enter a certificate that was issued earlier, outside this system',
-  late_entry_reason: 'Reason for late entry',
   late_entry_hint:
       'If the certificate was issued more than a few days ago, explain why you are entering it only now. The ' +
       'reason is recorded on the ledger.',

@@ -23,7 +23,60 @@ export const registerTexts = {
       'Never change what a printed certificate states.',
   register_line: 'Line {line}',
   register_line_subject: '{subject}, line {line}',
-  register_rows: 'Rows to sign',
+  register_rows: '{count} new rows to sign',
+  register_rows_one: '1 new row to sign',
+  register_only_new: 'You sign only new rows. Nothing has been recorded yet.',
+  register_new: 'New',
+  register_new_note: '{ready} to sign, {omitted} left out',
+  register_unchanged: 'Unchanged',
+  register_unchanged_note: 'Already on the ledger',
+  register_changed_rows: 'Changed',
+  register_changed_note: 'Not signed again',
+  register_missing: 'Missing from the file',
+  register_missing_unchecked: 'Not checked',
+  register_missing_note: 'Still counted on the ledger',
+  register_missing_list: 'Show the {count} missing entries',
+  register_missing_list_one: 'Show the missing entry',
+  register_missing_text:
+      'Your office made these entries for the months of this file. If they belong to another file, do nothing. If one is wrong, open it and correct it.',
+  register_edit_shipment: 'Is line {line} the same shipment as {id}?',
+  register_edit_write_off: 'Is line {line} the same write-off as {id}?',
+  register_edits: 'Are these {count} rows already on the ledger?',
+  register_edit_text:
+      'A new row that resembles an entry which the file lacks may be an edit of it. Such a row is left out until you answer.',
+  register_source: 'Source',
+  register_in_file: 'In the file',
+  register_in_file_line: 'In the file, line {line}',
+  register_on_ledger: 'On the ledger',
+  register_same_shipment: 'The same shipment',
+  register_same_write_off: 'The same write-off',
+  register_same_text: 'Opens the entry for correction. Then import the file again.',
+  register_different_shipment: 'A different shipment',
+  register_different_write_off: 'A different write-off',
+  register_different_all: 'All {count} listed rows are different',
+  register_different_text: 'You sign the row too, and both entries count.',
+  register_answered: 'You answered that these lines differ from the entries that they resemble: {lines}.',
+  register_unanswered: 'Lines that are left out until you answer: {lines}.',
+  register_changed_title: '{count} changed rows',
+  register_changed_title_one: '1 changed row',
+  register_changed_text:
+      'An import never changes these entries. If the file is right, correct the ledger. Otherwise, edit the file.',
+  register_line_heading: 'Line',
+  register_differs: 'What differs',
+  register_listed: 'Listed',
+  register_undone: 'Undone or changed',
+  register_skipped: 'Skipped',
+  register_still_counts: 'Still counts',
+  register_late: 'Late entry',
+  register_late_hint:
+      'It goes on the ledger only with the {count} late rows (lines {lines}). Other governments can read it.',
+  register_late_hint_one: 'It goes on the ledger only with the late row (line {lines}). Other governments can read it.',
+  register_unshipped: 'Issued, not shipped yet (lines):',
+  register_records_export:
+      'When you sign, each new certificate with a date of shipment is issued, and then its shipment is recorded.',
+  register_records_only_export: 'When you sign, the certificate will be issued, but its shipment will not be recorded.',
+  register_recorded_only_export: 'The certificate was issued, but its shipment was not recorded.',
+  register_receipt_changed_export: 'Import the file again to check and sign the shipment.',
   register_records: 'When you sign, both the paper certificate and the receipt of the goods will be recorded.',
   register_total_weight: 'Total weight',
   register_total_value: 'Total value',
@@ -43,7 +96,6 @@ export const registerTexts = {
   register_write_offs_done: 'Signed {count} write-offs.',
   register_write_offs_done_one: 'Signed 1 write-off.',
   register_found_write_offs: 'Write-offs in the file: {count} ({carats} carats of rough diamonds).',
-  register_many_write_offs: 'This file has more than {count} write-offs. Split it by month or by company.',
   register_allocated:
       'Rows without sources: {count}. They take the oldest lots of their origins, and are marked as allocated, not tracked.',
   register_waiting:
@@ -51,10 +103,9 @@ export const registerTexts = {
   register_next_part: 'Now check and sign the next part of the file.',
   register_write_off_undone:
       'The write-off {id} was undone. Correct or remove this row. If it is right, enter it on the stock page.',
-  register_write_off_edited:
-      'This row may be an edited version of the write-off {id}. If that one is wrong, undo it on the stock page, and import the file again. If both are right, give the row a new reference.',
+  register_write_off_edited: 'If the write-off {id} is wrong, undo it, and give the row a new reference.',
   register_write_off_undo_pending:
-      'This row may be an edited version of the write-off {id}. Undoing that one still needs a signature. Import the file again afterwards.',
+      'Undoing the write-off {id} still needs a signature. Import the file again afterwards.',
   register_exists:
       'This is already recorded, and an import never changes it. If you have edited the row, correct the entry on its own page.',
   register_no_sources: 'This re-export names no sources. Add them, or go back and choose to allocate them.',
@@ -84,7 +135,6 @@ export const registerTexts = {
   register_judging: 'Checking the rows ({count})…',
   register_found: 'Certificates in the file: {count} ({carats} carats, {usd} US dollars).',
   register_agrees: '✓ This matches the total in the file.',
-  register_known: 'Already recorded: {count}.',
   register_held:
       'The certificate is recorded, but the goods are being held. Open the certificate to decide what to do with ' +
       'them. Reason: {cause}',
@@ -135,6 +185,10 @@ export const registerTexts = {
       'The spreadsheet may have swapped day and month in the column “{column}”. For example, {stored} may have ' +
       'been meant as {swapped}. Are the dates in this file correct?',
   why_empty_cells: 'The column “{name}” has empty cells. What do they mean?',
+  why_empty_dates:
+      'The column “{name}” has no date on line {line}. What does an empty date mean? Your answer also applies to later imports.',
+  why_alarming_remark:
+      'Line {line} has “{text}” in the column “{column}”, which is not imported. What should happen to rows with this text?',
   why_unknown_country: 'Which country is “{name}”?',
   why_unknown_code: 'The code “{name}” was not recognized. Which code should be used for “{field}”?',
   why_ambiguous_company: 'Several companies are named “{name}”. Which trader is meant?',
@@ -146,6 +200,8 @@ export const registerTexts = {
       'or wrong?',
   why_several_sheets: 'Several sheets contain tables. Which one do you want to import?',
   choice_above: 'the same as the row above',
+  choice_today: 'the day of the import',
+  choice_empty_dates_skip: 'not received or shipped yet (skip these rows)',
   choice_none: 'no value',
   choice_differs: 'The rows are correct and the total is wrong',
   choice_cancelled: 'shows which rows are cancelled or which goods are detained',
@@ -292,8 +348,7 @@ export const registerTexts = {
       'The text “{name}” mentions another unit ({unit}), but amounts are always imported as carats and US dollars. ' +
       'If your amounts are in other units, convert them in the file first.',
   why_note_cancelled:
-      'The text “{name}” mentions a cancellation. If any rows have been cancelled, remove those rows from the ' +
-      'file.',
+      'The text “{name}” mentions a cancellation. The import cannot see colours. If the text refers to single rows, add a column headed “Cancelled”, and enter “yes” in those rows.',
   why_note_flow:
       'All rows will be imported as {field}, but the file also contains the text “{name}”. If some rows are of ' +
       'another type, add a column headed “Flow”. In each row of that column, enter “production”, “import” or ' +
@@ -383,7 +438,6 @@ export const registerTexts = {
   choice_source_carats: 'carats drawn from the source',
   choice_importer: 'importing country',
   choice_exporter: 'exporting country',
-  choice_empty_cells_skip: 'not received or shipped yet (skip these rows)',
   left_no_receipt: 'rows without a date of receipt',
   left_section: 'rows that you chose to skip, below a heading or note',
   left_no_write_off: 'rows without a write-off',

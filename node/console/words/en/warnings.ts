@@ -224,6 +224,8 @@ export const warningTexts = {
   doubt_cancelled_shipped:
       'This certificate is cancelled in your file, but the ledger shows that its goods were shipped. Check the ' +
       'number in the file.',
+  doubt_withdrawn: 'The ledger still counts {carats} ct for this row.',
+  doubt_row_voided: 'The certificate {number} is void on the ledger. Mark its row as cancelled.',
   doubt_exporter_differs:
       'The exporting country that you entered ({exporter}) differs from the one on the certificate ({declared}). ' +
       'Check the certificate number.',
