@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <boost/json.hpp>
 #include <filesystem>
+#include <iostream>
 #include <memory>
 #include <optional>
 #include <set>
@@ -24,7 +25,10 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/option_checks.h"
 #include "node/prepare/consequences.h"
+#include "node/prepare/reconcile/withdrawn_rows.h"
+#include "node/prepare/rows/row_planner.h"
 #include "proto/base/printable.h"
+#include "proto/base/text_normalization.h"
 #include "proto/base/whole_number.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
@@ -56,6 +60,9 @@ std::string check_concern_code(const std::string& code) {
   std::set<std::string> codes;
   for (const facts::ConcernKind& kind : facts::concern_kinds()) codes.emplace(kind.code);
   for (const std::string_view name : prepare::stopping_findings()) codes.emplace(name);
+  for (const std::string_view name :
+       {prepare::kPossibleEdit, prepare::kWithdrawn, registers::kEmptyDate, registers::kAlarmingRemark})
+    codes.emplace(name);
   if (codes.contains(code)) return "";
   return "\"" + printable(code) +
          "\" is not the code of a concern. Use the code that the stopped row names: " + absl::StrJoin(codes, ", ");
@@ -70,6 +77,7 @@ registers::ReadingOptions reading_options(const Context& context, const ImportAr
                                     .source = {arguments.file, arguments.encoding, arguments.sheet},
                                     .event = arguments.event,
                                     .party = arguments.options.default_actor};
+  options.despite.insert(arguments.options.despite.begin(), arguments.options.despite.end());
   const auto genesis = load_home_genesis(context.options);
   if (!genesis) return options;
   options.participants = participant_names(*genesis);
@@ -145,7 +153,20 @@ Result<void> show_reading(const Context& context, const ImportArguments& argumen
               "command again.");
 }
 
+/// Returns the one reason for all late rows. If the option gives none, asks at the terminal, once.
+std::string late_cause_for(const Context& context, ImportArguments& arguments) {
+  if (arguments.late_cause) return *arguments.late_cause;
+  std::string& cause = arguments.late_cause.emplace();
+  if (arguments.check_only || context.options.json || arguments.file == kStandardInput || !on_terminal()) return cause;
+  context.err << "\nSome new rows are entered late. Their reason goes on the ledger, so it must name no company or "
+                 "price.\nReason for late entry (empty to leave those rows out): "
+              << std::flush;
+  std::getline(std::cin, cause);
+  return cause = trimmed(cause);
+}
+
 CommandResult import_file(const Context& context, ImportArguments& arguments) {
+  arguments.options.late_cause = [&] { return late_cause_for(context, arguments); };
   if (arguments.template_only) return write_template(context, arguments.file);
   TRY(parse_line_range(arguments.lines, arguments.options));
   std::error_code status;
@@ -230,6 +251,10 @@ void add_import_command(CLI::App& app, Context& context) {
       ->allow_extra_args(false)
       ->check(check_concern_code)
       ->type_name("CODE");
+  command
+      ->add_option("--late-cause", arguments->late_cause,
+                   "Reason for late entry, which is recorded only with the rows whose dates need one")
+      ->type_name("REASON");
   command->add_option("--pace", arguments->options.pace, "Maximum number of lines to submit per second")
       ->check([](const std::string& text) { return check_whole_number(text, 1); })
       ->type_name("N");
@@ -241,9 +266,12 @@ void add_import_command(CLI::App& app, Context& context) {
       "home folder. It asks about any column, note or sheet that it would not import, and you answer in that "
       "file.\nA line is left out if it would release goods that are stopped or on hold, unless --despite names that "
       "concern. Such lines "
-      "and the lines that fail are listed, and the exit code is 6. You "
-      "can safely run the import again, even after correcting or renaming the file: it retries the failed lines and "
-      "skips events that are already on the ledger. The signed events and their results are recorded in imports/.\nIf "
+      "and the lines that fail are listed, and the exit code is 6.\nYou can import a file again and again, on any "
+      "computer. Only new rows are signed. A changed row is listed beside the ledger's entry. A new row that may be an "
+      "edit of an entry which the file lacks is left out, unless you add --despite possible_edit. A cancelled or "
+      "blanked row whose entry still counts gives exit code 6, unless you add --despite withdrawn. --despite "
+      "empty_date and alarming_remark skip the questions about empty dates and about remarks in ignored columns. The "
+      "signed events and their results are recorded in imports/.\nIf "
       "a participant requires the importer's acknowledgement before it confirms a receipt, the acknowledgement is "
       "submitted first, if the trader's key is in the home folder. It does not confirm intact seals. On a test network "
       "with a simulated clock, the command advances the clock to each line's time "

@@ -37,6 +37,8 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "node/ledger/rules_version/rules_version.h"
+#include "node/prepare/reconcile/withdrawn_rows.h"
+#include "node/prepare/rows/row_planner.h"
 #include "node/prepare/stock/allocation.h"
 #include "node/registers/assigned_ids.h"
 #include "node/registers/failed_rows.h"
@@ -62,7 +64,7 @@ std::filesystem::path keys_folder(const Context& context) {
 /// Opens the journal that records which of the file's lines were submitted. For --check it is read-only. Lines that
 /// were accepted from an earlier version of the file are marked as accepted in it.
 Result<ImportJournal> open_journal(const Context& context, const ImportArguments& arguments, const ImportFile& file,
-                                   const GenesisDocument& genesis) {
+                                   const GenesisDocument& genesis, std::uint32_t rules_version) {
   const std::string name =
       arguments.file == kStandardInput ? "standard input" : std::filesystem::path(arguments.file).filename().string();
   const auto path = ImportJournal::path_of(imports_folder(context), name, file.digest, genesis.chain_id);
@@ -77,8 +79,8 @@ Result<ImportJournal> open_journal(const Context& context, const ImportArguments
     TRY(journal->make_private());
     reviews.emplace(imported_reviews_folder(context.options.home), false);
   }
-  TRY_ASSIGN(const auto before,
-             carry_over_accepted(*journal, file, arguments.options.default_actor, genesis.chain_id, reviews));
+  TRY_ASSIGN(const auto before, carry_over_accepted(*journal, file, arguments.options.default_actor, genesis.chain_id,
+                                                    rules_version, reviews));
   if (before.events > 0)
     context.err << "An earlier version of this file was imported as \"" << absl::StrJoin(before.files, "\", \"")
                 << "\". Events skipped because they are already on the ledger: " << format_count(before.events)
@@ -108,7 +110,13 @@ std::string failed_lines(const LoadedImport& prepared, const std::vector<LineRes
 /// Writes the failed lines to the file that --failed names. If --failed was not given, suggests that option to the
 /// user.
 ExitCode save_failed(const Context& context, const ImportArguments& arguments, const LoadedImport& prepared,
-                     const std::vector<LineResult>& failed) {
+                     std::vector<LineResult> failed) {
+  // These differences show only in the whole file. In a file of its own, a possible edit would pass for a new row.
+  std::erase_if(failed, [](const LineResult& row) {
+    return std::ranges::count(row.advice.stops, prepare::kPossibleEdit) +
+               std::ranges::count(row.advice.stops, prepare::kWithdrawn) >
+           0;
+  });
   if (arguments.failed.empty()) {
     if (!failed.empty() && !context.options.json)
       context.err
@@ -276,7 +284,7 @@ Result<ImportReport> run_check(const Context& context, ImportArguments arguments
   if (status->rules() > ledger::newest_supported_rules_version())
     return check_without_ledger(context, arguments, prepared, genesis,
                                 "this program does not support the network's rules version. Upgrade kimberlite.");
-  TRY_ASSIGN(auto journal, open_journal(context, arguments, prepared.file, *genesis));
+  TRY_ASSIGN(auto journal, open_journal(context, arguments, prepared.file, *genesis, status->rules()));
   NodeClient node(*responding_node, context.timeout_ms());
   DryRunLedger dry_run(node, *genesis, *status);
   arguments.options.pace = 0;
@@ -301,32 +309,23 @@ ExitCode check_import(const Context& context, const ImportArguments& arguments, 
 }
 
 void preview_import(const Context& context, const ImportArguments& arguments, const LoadedImport& prepared) {
-  LoadedImport sample{.file = {.digest = prepared.file.digest}, .status_error = prepared.status_error};
-  std::uint64_t first_unchecked = 0;
-  for (const registers::ImportLine& line : prepared.file.lines) {
-    if (!arguments.options.selects(line.number)) continue;
-    if (sample.file.lines.size() == kPreviewedLinesMax) {
-      first_unchecked = line.number;
-      break;
-    }
-    // A check changes the events, which the lines would otherwise share.
-    registers::ImportLine& copy = sample.file.lines.emplace_back(line);
-    if (line.event) copy.event = std::make_shared<v1::Event>(*line.event);
-  }
-  sample.file.reading = prepared.file.reading;
-  if (sample.file.reading && first_unchecked != 0)
-    std::erase_if(sample.file.reading->skipped, [&](const auto& row) { return row.line > first_unchecked; });
-  auto check = run_check(context, arguments, sample);
+  LoadedImport sample{.file = prepared.file, .status_error = prepared.status_error};
+  // A check changes the events, which the lines would otherwise share.
+  for (registers::ImportLine& line : sample.file.lines)
+    if (line.event) line.event = std::make_shared<v1::Event>(*line.event);
+  ImportArguments first_lines = arguments;
+  ImportOptions& options = first_lines.options;
+  if (options.last_line - options.first_line >= kPreviewedLinesMax)
+    options.last_line = options.first_line + kPreviewedLinesMax - 1;
+  const bool is_whole = selected_lines(sample.file, options) == selected_lines(sample.file, arguments.options);
+  auto check = run_check(context, first_lines, sample);
   if (!check) {
     context.err << "warning: the events to sign cannot be shown: " << printable(check.error().to_string()) << '\n';
     return;
   }
-  if (first_unchecked != 0) {
-    check->review.omit(first_unchecked);
-    check->history = {};  // It would report the certificates of all further rows as missing.
-  }
+  if (!is_whole) check->review.omit(options.last_line + 1);
   print_signing_review(check->review, context.err);
-  if (first_unchecked != 0) context.err << "Of the first " << kPreviewedLinesMax << " rows:\n";
+  if (!is_whole) context.err << "Up to line " << options.last_line << ":\n";
   print_check(*check, context.err);
 }
 
@@ -334,8 +333,8 @@ CommandResult send_import(const Context& context, const ImportArguments& argumen
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   TRY_ASSIGN(const auto genesis, as_usage_error(load_home_genesis(context.options)));
   complete_lines(prepared.file, genesis, arguments.options.default_actor, context.options.home);
-  TRY_ASSIGN(auto journal, open_journal(context, arguments, prepared.file, genesis));
   TRY_ASSIGN(const auto status, status_for(context, config, prepared));
+  TRY_ASSIGN(auto journal, open_journal(context, arguments, prepared.file, genesis, status.rules()));
   Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err);
   ImportedNames names;
   ImportArguments sending = arguments;

@@ -21,6 +21,7 @@ struct ImportArguments {
   std::string event;
   std::string lines;
   std::string failed;
+  std::optional<std::string> late_cause;  ///< from the option, or else the answer at the terminal
   bool check_only = false;
   bool template_only = false;
   ImportOptions options;

@@ -175,13 +175,6 @@ Result<Result<Encrypted>> ConfidentialImport::prepare(const Signer& signer, Time
   return Result<Result<Encrypted>>(std::in_place, std::move(hidden));
 }
 
-bool ConfidentialImport::is_price_unknown(const std::string& party, const v1::Event& event) {
-  if (!has_plaintext_price(event)) return false;
-  const auto certificate = completion_.certificate(party, event_certificate_number(event));
-  const bool is_receipt = event.has_receipt_confirm() || event.other().Is<v1::ReceiptRecordPrinted>();
-  return certificate && (is_receipt ? certificate->received_value_cents() : certificate->value_cents()) == 0;
-}
-
 void ConfidentialImport::note_finished(const v1::Event& event) {
   // Only lines that are not about a certificate run alone.
   if (!records_concerned(event).empty()) return;

@@ -74,10 +74,6 @@ class ConfidentialImport {
   /// Errors are left to the lines. `default_actor` is the party for lines without one.
   void open_ahead(const UpcomingLine& upcoming, const std::string& default_actor);
 
-  /// Returns true if the event states a price that cannot be compared with its certificate, because the value on the
-  /// ledger does not open here.
-  bool is_price_unknown(const std::string& party, const v1::Event& event);
-
   /// Notes that a line which expects to be accepted has finished, with any outcome.
   void note_finished(const v1::Event& event);
   /// Returns the events that the finished lines call for: the first viewing key of a new participant whose root key is

@@ -11,7 +11,7 @@
 #include "kimberlite/v1/corrections.pb.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
-#include "node/prepare/rows/write_off_lines.h"
+#include "node/prepare/rows/row_planner.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/formats.h"
 #include "proto/confidential/prices.h"
@@ -23,12 +23,6 @@ namespace {
 /// An earlier version of the import file may have had another name. This limits how many journals of other file names
 /// are searched for it, newest first. Offices keep journals for years.
 constexpr std::size_t kOtherNamesMax = 100;
-
-/// Returns whether the line is a well-formed event that is expected to be accepted. A write-off does not count, because
-/// only its id tells it from an equal one in another file.
-bool can_carry_over(const registers::ImportLine& line) {
-  return line.event && !line.fault && !expects_refusal(line) && !prepare::is_write_off_line(*line.event);
-}
 
 /// Returns a digest that identifies the party's event. It ignores the fields that an import can fill in, so that a
 /// file's line and the event submitted for it have the same digest.
@@ -72,11 +66,11 @@ struct AcceptedEvent {
 };
 
 std::vector<AcceptedEvent> events_of(const std::vector<ImportJournal::Entry>& entries, const std::string& file,
-                                     const PlaintextForm& form) {
+                                     const PlaintextForm& form, std::uint32_t rules_version) {
   std::vector<AcceptedEvent> events;
   for (const auto& entry : entries) {
     const auto envelope = entry.payload();
-    if (!envelope) continue;
+    if (!envelope || prepare::is_reconciled(envelope->events(0), rules_version)) continue;
     const v1::Event event = form.of(envelope->events(0), entry.seed);
     events.push_back({entry, file, event, identity_of(envelope->participant(), event)});
   }
@@ -124,7 +118,10 @@ class AcceptedEventIndex {
 
 Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile& file,
                                         const std::string& default_actor, const Digest& chain_id,
-                                        const std::optional<ReviewTexts>& reviews) {
+                                        std::uint32_t rules_version, const std::optional<ReviewTexts>& reviews) {
+  const auto can_carry_over = [&](const registers::ImportLine& line) {
+    return line.event && !line.fault && !expects_refusal(line) && !prepare::is_reconciled(*line.event, rules_version);
+  };
   const PlaintextForm form(chain_id, reviews);
   const auto party_of = [&](const registers::ImportLine& line) -> const std::string& {
     return line.actor.empty() ? default_actor : line.actor;
@@ -132,6 +129,7 @@ Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile
   std::map<Digest, std::uint64_t> line_counts;
   for (const registers::ImportLine& line : file.lines)
     if (can_carry_over(line)) ++line_counts[identity_of(party_of(line), form.of(*line.event))];
+  if (line_counts.empty()) return CarriedOver();
   AcceptedEventIndex accepted;
   std::size_t other_names = 0;
   for (const auto& path : journal.other_journals()) {
@@ -139,7 +137,7 @@ Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile
     const bool same_name = name == ImportJournal::file_name_of(journal.path());
     if (!same_name && ++other_names > kOtherNamesMax) continue;
     TRY_ASSIGN(const auto entries, ImportJournal::accepted_events(path, chain_id));
-    const auto events = events_of(entries, name, form);
+    const auto events = events_of(entries, name, form, rules_version);
     if (!same_name && !mostly_in_file(events, line_counts)) continue;
     for (const auto& event : events) accepted.add(event);
   }

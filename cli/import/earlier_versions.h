@@ -1,6 +1,7 @@
 // Avoids importing an event twice from different versions of a file. Each version, such as a corrected copy, gets its
 // own journal of submitted lines. The accepted events are therefore copied from the journals of earlier versions.
-// Otherwise a repeatable event such as receipt.supplement would take effect again. Not thread-safe.
+// Otherwise a repeatable event such as receipt.hold would take effect again. The events that move carats need none of
+// this, because the ledger shows whether it has them (prepare::is_reconciled()). Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -34,6 +35,6 @@ struct CarriedOver {
 /// and assign_ids() was not.
 Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile& file,
                                         const std::string& default_actor, const Digest& chain_id,
-                                        const std::optional<ReviewTexts>& reviews = {});
+                                        std::uint32_t rules_version, const std::optional<ReviewTexts>& reviews = {});
 
 }  // namespace kimberlite::cli

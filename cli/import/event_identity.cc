@@ -47,33 +47,20 @@ v1::Event with_printed_numbers(const v1::Event& event) {
   return prepare::with_references(event, [](const std::string& id) { return std::string(printed_number_of(id)); });
 }
 
-/// Completion takes the origin of a re-export from its sources.
-v1::Event without_derived_origin(v1::Event event) {
-  if (!event.certificate_issue().sources().empty() || event.certificate_issue().allocated())
-    event.mutable_certificate_issue()->clear_origin();
-  return event;
-}
-
 }  // namespace
 
 v1::Event without_defaults(const v1::Event& event) {
-  v1::Event printed = without_derived_origin(with_printed_numbers(event));
-  if (printed.certificate_issue().allocated()) printed.mutable_certificate_issue()->clear_sources();
-  return clear_defaulted_fields(registers::without_assigned_id(printed), [](const auto&) { return true; });
+  return clear_defaulted_fields(registers::without_assigned_id(with_printed_numbers(event)),
+                                [](const auto&) { return true; });
 }
 
 bool matches_line(const v1::Event& accepted, const v1::Event& line, const boost::json::object& typed) {
   const auto line_content = open_event(line);
   if (!line_content) return false;
-  const bool has_origin = prepare::states_origin(line.certificate_issue());
   const auto is_left_out = [&](const FieldDescriptor& field) {
-    if (field_option(field).default_() == v1::FieldOption::FROM_SOURCES) return !has_origin;
     return prepare::is_omitted(*line_content->message, field, typed);
   };
   v1::Event written = registers::has_assigned_id(line) ? accepted : registers::without_assigned_id(accepted);
-  if (!has_origin) written = without_derived_origin(std::move(written));
-  if (written.certificate_issue().allocated() && line.certificate_issue().sources().empty())
-    written.mutable_certificate_issue()->clear_sources();
   // An id stays only if the line names it too.
   std::set<std::string> named;
   prepare::with_references(line, [&](const std::string& number) { return *named.insert(number).first; });

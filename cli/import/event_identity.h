@@ -1,4 +1,4 @@
-// Recognizes the same event across versions of a file, across machines, and on the ledger. Thread-safe: pure.
+// Recognizes the same event in a line and in the journal of an earlier version of its file. Thread-safe: pure.
 #pragma once
 
 #include <boost/json.hpp>
@@ -7,8 +7,8 @@
 
 namespace kimberlite::cli {
 
-/// Returns the event without what an import can fill in: fields with a default, assigned ids, the origin of a
-/// re-export, and the endings that turn printed numbers into ids.
+/// Returns the event without what an import can fill in: fields with a default, assigned ids, and the
+/// endings that turn printed numbers into ids.
 v1::Event without_defaults(const v1::Event& event);
 /// Returns whether the event `accepted` equals the event `line` from an import file, ignoring the fields that the
 /// import filled in. A field that is 0 in `typed`, the JSON from which `line` was parsed, is not among those.

@@ -72,18 +72,15 @@ json::object check_to_json(const ImportReport& check) {
   const auto record_only = std::ranges::count_if(check.differing, &LineResult::has_recorded);
   json::array list;
   for (const auto& fault : check.differing) {
-    list.push_back(json::object{{"line", fault.line},
-                                {"action", fault.action},
-                                {"reason", fault.reason},
-                                {"field", fault.field},
-                                {"message", fault.message.text()},
-                                {"stops", json::value_from(fault.advice.stops)}});
+    json::object& row = list.emplace_back(fault.to_json()).get_object();
+    row.insert({{"reason", fault.reason}, {"field", fault.field}, {"message", fault.message.text()}});
   }
   json::object result{{"can_be_sent", check.as_expected()}, {"on_ledger", check.accepted_before},
                       {"left_out", check.left_out},         {"other_times", check.time_mismatches},
                       {"faults", std::move(list)},          {"review", check.review.to_json()}};
   if (record_only > 0) result["record_only"] = record_only;
   check.advice.add_to(result);
+  check.comparison.add_to(result);
   check.history.add_to(result);
   if (check.confidential) check.confidential->add_to(result);
   return result;
@@ -93,6 +90,7 @@ void print_check(const ImportReport& check, std::ostream& out) {
   const auto record_only =
       static_cast<std::uint64_t>(std::ranges::count_if(check.differing, &LineResult::has_recorded));
   const std::uint64_t to_send = check.as_expected() - check.accepted_before;
+  check.comparison.print_counts(out);
   out << format_count(to_send) << (to_send == 1 ? " row" : " rows") << " can be sent"
       << (record_only > 0 ? " in full\n" : "\n");
   if (record_only > 0)
@@ -115,9 +113,12 @@ void print_check(const ImportReport& check, std::ostream& out) {
     out << "\nRows that will be recorded, but not confirmed:\n";
     print_check_faults(check.differing, true, out);
   }
-  if (check.differing.size() == record_only) return;
-  if (!check.advice.lines.empty() || !check.history.empty() || record_only > 0) out << "\nRows that cannot be sent:\n";
-  print_check_faults(check.differing, false, out);
+  if (check.differing.size() > record_only) {
+    if (!check.advice.lines.empty() || !check.history.empty() || record_only > 0)
+      out << "\nRows that cannot be sent:\n";
+    print_check_faults(check.differing, false, out);
+  }
+  check.print_differences(out);
 }
 
 ImportReport as_check(ImportReport report) {
@@ -134,6 +135,7 @@ ImportReport as_check(ImportReport report) {
 ImportReport check_lines_offline(const ImportFile& file, const ImportOptions& options, Signers* signers,
                                  std::set<std::string> paper_prefixes) {
   ImportReport check;
+  check.comparison.add_missing(std::nullopt);
   check.review = SigningReview(options.reviewed_rows);
   for (const registers::ImportLine& line : file.lines) {
     if (line.event && line.action == "cert.record")

@@ -26,6 +26,8 @@ struct ImportOptions {
   /// Optional. Returns the reader for whom the concerns of an office's lines are assessed. Called once for each party.
   std::function<facts::Audience(const Signer&)> audience_of = {};
   prepare::Lookups lookups = {};
+  /// Optional. Returns the reason for the rows that are entered late, or "". It is called for each of them.
+  std::function<std::string()> late_cause = {};
   /// Optional. Called for each finished line that the ledger has, or whose printed certificate it has.
   std::function<void(const registers::ImportLine&, const std::string& party)> on_certificate_known = {};
   /// Optional. The import may fill a ledger record's digest into an event, such as the digest of a review's findings.

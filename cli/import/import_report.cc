@@ -11,6 +11,7 @@
 
 #include "cli/terminal/table.h"
 #include "node/prepare/consequences.h"
+#include "node/prepare/reconcile/withdrawn_rows.h"
 #include "node/prepare/warnings/repeat_finder.h"
 
 namespace kimberlite::cli {
@@ -151,6 +152,7 @@ void ImportAdvice::print_checks(std::ostream& out) const {
 void ImportAdvice::print_rows(std::ostream& out) const {
   const auto warnings = [](const AdvisedLine& result) {
     std::vector<std::string> texts;
+    if (std::ranges::count(result.stops, prepare::kWithdrawn) > 0) return texts;  // It is among the failed rows.
     for (const prepare::EventWarning& warning : result.warnings)
       if (!is_repeat_unchecked(warning)) texts.push_back(warning.text);
     return texts;
@@ -183,7 +185,41 @@ void ConfidentialCounts::print_unchecked(std::ostream& out) const {
          "agree. To compare prices, import again when your government's node responds, or add --viewing-keys.\n";
 }
 
+json::object LineResult::to_json() const {
+  json::object object{{"line", line}, {"action", action}, {"stops", json::value_from(advice.stops)}};
+  if (row_class) object["class"] = name_of(*row_class);
+  return object;
+}
+
+void ImportReport::add_withdrawn(LineResult result, const prepare::EventWarning& warning, bool accepts) {
+  result.row_class = prepare::RowClass::kChanged;
+  comparison.add(result.line, *result.row_class);
+  result.advice.warnings = {warning};
+  if (!accepts) result.advice.stops = {prepare::kWithdrawn};
+  // Release 0.5.0 reported a cancelled export only as a warning, where programs still look for it.
+  if (accepts || warning.name != prepare::kWithdrawn) advice.add(result);
+  if (accepts) return;
+  result.outcome = LineOutcome::kStopped;
+  result.expected = "accepted";
+  result.message = Explanation(warning.text, "To accept the difference, add --despite withdrawn.");
+  ++lines;
+  ++stopped;
+  differing.push_back(std::move(result));
+}
+
+void ImportReport::print_differences(std::ostream& out) const {
+  const auto lacks_cause = [](const LineResult& row) {
+    return row.is_late && row.reason == reason_name(Reason::BAD_DATES);
+  };
+  if (std::ranges::any_of(differing, lacks_cause))
+    out << "\nSome rows are entered late. To give one reason for all of them, add --late-cause REASON.\n";
+  comparison.print_missing(out);
+}
+
 void ImportReport::add(LineResult result) {
+  if (result.row_class) comparison.add(result.line, *result.row_class);
+  // The row counts with its certificate.
+  if (result.follows && !result.differs) return advice.add(result);
   if (confidential && result.is_price_unchecked && result.outcome == LineOutcome::kAccepted)
     ++confidential->unchecked_prices;
   resumed += result.resumed ? 1 : 0;
@@ -220,13 +256,11 @@ ExitCode ImportReport::exit_code() const {
 json::object ImportReport::to_json() const {
   json::array list;
   for (const auto& result : differing) {
-    list.push_back(json::object{{"line", result.line},
-                                {"action", result.action},
-                                {"number", result.subject},
-                                {"expected", result.expected},
-                                {"got", outcome_text(result)},
-                                {"message", result.text()},
-                                {"stops", json::value_from(result.advice.stops)}});
+    json::object& row = list.emplace_back(result.to_json()).get_object();
+    row.insert({{"number", result.subject},
+                {"expected", result.expected},
+                {"got", outcome_text(result)},
+                {"message", result.text()}});
   }
   json::object report{{"finished", !stopped_by},
                       {"accepted", accepted},
@@ -237,6 +271,7 @@ json::object ImportReport::to_json() const {
                       {"on_ledger", on_ledger},
                       {"acknowledgements", acknowledgements},
                       {"recorded", recorded},
+                      {"shipped", shipped},
                       {"held", held},
                       {"stopped", stopped},
                       {"not_in_effect", not_in_effect},
@@ -250,12 +285,14 @@ json::object ImportReport::to_json() const {
                       {"differing", std::move(list)},
                       {"seconds", seconds}};
   advice.add_to(report);
+  comparison.add_to(report);
   history.add_to(report);
   if (confidential) confidential->add_to(report);
   return report;
 }
 
 void ImportReport::print(std::ostream& out) const {
+  comparison.print_counts(out);
   FieldList fields;
   const auto count = [](std::uint64_t number) { return number == 0 ? std::string() : format_count(number); };
   fields.add("rows accepted", format_count(accepted));
@@ -266,6 +303,7 @@ void ImportReport::print(std::ostream& out) const {
   fields.add("rows stopped", count(stopped));
   fields.add("corrections not in effect", count(not_in_effect));
   fields.add("printed certificates recorded", count(recorded));
+  fields.add("certificates shipped", count(shipped));
   fields.add("rows already in the genesis document", count(in_genesis));
   fields.add("rows already sent by an earlier run", count(resumed));
   fields.add("importer acknowledgements added", count(acknowledgements));
@@ -290,6 +328,7 @@ void ImportReport::print(std::ostream& out) const {
   history.print(out, false);
   advice.print_checks(out);
   print_failed_lines(differing, has_expectations, out);
+  print_differences(out);
   advice.print_rows(out);
   if (stopped_by) out << "\nThe import did not finish. Run the same command again to submit only the remaining rows.\n";
 }

@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/import/comparison_report.h"
 #include "cli/import/connecting/history_report.h"
 #include "cli/import/review/signing_review.h"
 #include "cli/terminal/exit_code.h"
@@ -44,7 +45,12 @@ struct LineResult {
   bool has_recorded = false;        ///< whether the row's printed certificate was recorded
   bool is_price_unchecked = false;  ///< whether its price could not be compared with the encrypted one on the ledger
   std::string correction = {};      ///< the id of the correction that it proposed or signed
+  std::optional<prepare::RowClass> row_class = {};  ///< nullopt if it was not compared with the ledger
+  bool follows = false;  ///< whether it is the shipment of a row that also issues the certificate
+  bool is_late = false;  ///< whether it needs a reason for late entry, and has none of its own
 
+  /// Returns {"line", "action", "stops"}, with "class" if it has one.
+  [[nodiscard]] boost::json::object to_json() const;
   /// Returns "field: message", or only the message if there is no field.
   [[nodiscard]] std::string text() const { return (field.empty() ? "" : field + ": ") + message.text(); }
 };
@@ -108,6 +114,7 @@ struct ImportReport {
   std::uint64_t accepted_before{};   ///< lines that needed no sending, for any of these three reasons, and did not fail
   std::uint64_t acknowledgements{};  ///< accepted receipt.acknowledge events that the import itself added
   std::uint64_t recorded{};          ///< accepted cert.record events that the import added for a register's rows
+  std::uint64_t shipped{};           ///< accepted cert.ship events of the rows that also issue their certificates
   std::uint64_t held{};              ///< rows that were not confirmed, because their recorded certificate is on hold
   std::uint64_t stopped{};           ///< rows that were left out because of a stop
   std::uint64_t not_in_effect{};     ///< rows whose correction has not taken effect
@@ -122,6 +129,7 @@ struct ImportReport {
   std::vector<LineResult> differing;
   std::set<std::string> notices;  ///< sentences about how typed values were read
   ImportAdvice advice;
+  ComparisonReport comparison = ComparisonReport();
   HistoryReport history = {};
   SigningReview review = SigningReview();  ///< the accepted events of the first ImportOptions::reviewed_rows rows
   std::optional<ConfidentialCounts> confidential;
@@ -131,6 +139,10 @@ struct ImportReport {
   std::optional<Error> stopped_by;  ///< the error that ended the import before its last line
 
   void add(LineResult result);
+  /// Adds a skipped row whose entry still counts. It fails the import, unless the user `accepts` such rows.
+  void add_withdrawn(LineResult result, const prepare::EventWarning& warning, bool accepts);
+  /// Prints what follows the failed rows: the advice on late rows, and the missing entries.
+  void print_differences(std::ostream& out) const;
   [[nodiscard]] std::uint64_t done() const { return accepted + refused + in_genesis + held + stopped + not_in_effect; }
   [[nodiscard]] std::uint64_t as_expected() const { return lines - left_out - differing.size(); }
   [[nodiscard]] ExitCode exit_code() const;

@@ -34,7 +34,7 @@ class LineScheduler {
 
   /// Returns the first error. The verdicts of the envelopes in flight are still collected after it.
   Result<void> run() {
-    Result<void> status;
+    Result<void> status = planner_.compare_file();
     const auto keep_first_error = [&](Result<void> result) {
       if (status) status = std::move(result);
     };
@@ -93,8 +93,9 @@ class LineScheduler {
     TRY_ASSIGN(auto end, planner_.begin(active));
     if (end) return take_step(std::move(active), *std::move(end));
     if (moves_clock(line)) TRY(sender_.advance_clock(*line.time, active.result.party));
-    if (line.time && *line.time != context_.ledger_time) ++context_.report.time_mismatches;
     TRY_ASSIGN(LineStep step, planner_.next(active));
+    if (line.time && *line.time != context_.ledger_time && active.result.row_class != prepare::RowClass::kUnchanged)
+      ++context_.report.time_mismatches;
     return take_step(std::move(active), std::move(step));
   }
 
@@ -104,7 +105,7 @@ class LineScheduler {
       return continue_line(sender_.queue(std::move(active)));
     }
     order_.end(active.index);
-    context_.journal.evict(active.line->number);
+    context_.journal.evict(active.line->number, active.line->follows);
     if (context_.confidential && !expects_refusal(*active.line))
       context_.confidential->note_finished(*active.line->event);
     results_.add(std::move(active), step);
@@ -145,13 +146,13 @@ ImportReport import_lines(ImportContext context, ImportFile& file, const std::fu
     report.confidential = ConfidentialCounts{count_dropped_prices(file, options.first_line, options.last_line)};
   }
   report.has_expectations = file.has_expectations;
+  report.comparison = ComparisonReport(file.reading ? file.reading->map.event : "");
   report.review = SigningReview(options.reviewed_rows);
   ResultCollector results(context);
   LineScheduler scheduler(context, file, results, progress);
   Result<void> status = scheduler.run();
   if (status) status = results.report_corrections();
-  results.report_refused_lines(status.has_value());
-  if (status && file.reading) status = results.report_cancelled_rows(*file.reading);
+  if (status && file.reading) status = results.report_withdrawn_rows(*file.reading);
   if (status) report.history.find_missing(options.lookups.stock);
   if (!status) report.stopped_by = status.error();
   context.set_upcoming({});

@@ -28,7 +28,7 @@ namespace json = boost::json;
 constexpr std::string_view kJournalExtension = ".kimberlite-import";
 constexpr std::size_t kFileDigestShown = 16;
 
-constexpr std::array<std::string_view, 4> kStepNames{"record", "acknowledgement", "event", "attestation"};
+constexpr std::array<std::string_view, 5> kStepNames{"record", "acknowledgement", "event", "attestation", "shipment"};
 
 std::uint64_t number_at(const json::object& object, std::string_view key) {
   const auto* value = object.if_contains(key);
@@ -238,8 +238,9 @@ Result<void> ImportJournal::check_stream() const {
   return {};
 }
 
-void ImportJournal::evict(std::uint64_t line) {
-  entries_.erase(entries_.lower_bound({line, ImportStep{}}), entries_.lower_bound({line + 1, ImportStep{}}));
+void ImportJournal::evict(std::uint64_t line, bool with_shipment) {
+  entries_.erase(entries_.lower_bound({line, ImportStep{}}), entries_.lower_bound({line, ImportStep::kShipment}));
+  if (with_shipment) entries_.erase({line, ImportStep::kShipment});
 }
 
 void ImportJournal::evict_if_signed_by_other(std::uint64_t line, const std::string& party) {

@@ -23,8 +23,9 @@
 namespace kimberlite::cli {
 
 /// The events that one line can submit, in order: the record of a printed certificate, the trader's acknowledgement,
-/// and the line's own event. Only a receipt confirmation can have the first two. An attestation replaces a cert.issue.
-enum class ImportStep { kRecord, kAcknowledgement, kEvent, kAttestation };
+/// and the line's own event. Only a receipt confirmation can have the first two. An attestation replaces a cert.issue,
+/// and a shipment follows it.
+enum class ImportStep { kRecord, kAcknowledgement, kEvent, kAttestation, kShipment };
 
 /// Returns the name under which journals store the step. Envelope nonces derive from it.
 std::string_view step_name(ImportStep step);
@@ -83,8 +84,8 @@ class ImportJournal {
   /// Makes all recorded envelopes survive a power cut, with one sync for all that are new. Verdicts survive only a
   /// crash of this process, because a node repeats a lost one. Fails with STORE_IO.
   Result<void> flush();
-  /// Drops a finished line's entries from memory. Its records stay in the file.
-  void evict(std::uint64_t line);
+  /// Drops a finished line's entries from memory, with or without its shipment. Its records stay in the file.
+  void evict(std::uint64_t line, bool with_shipment = true);
   /// Drops a line's entries from memory if another party than `party` signed one of them.
   void evict_if_signed_by_other(std::uint64_t line, const std::string& party);
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }

@@ -266,8 +266,8 @@ class ConsoleServer {
     if (error == http::error::body_limit)
       return reject_and_drain(browser, too_large_response(request, registers::kReaderRequestBytesMax));
     if (error) return;
-    auto response = registers::run_reader_process(
-        with_known_traders(request.body(), options_.global, keys_, std::string(request[http::field::authorization])));
+    auto response = answer_register_request(request.body(), options_.global, keys_,
+                                            std::string(request[http::field::authorization]));
     if (!response) {
       const bool later = response.error().reason == Reason::UNAVAILABLE;
       const auto status = later ? http::status::service_unavailable : http::status::bad_request;

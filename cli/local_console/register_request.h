@@ -1,5 +1,4 @@
-// Tells the local register reader what a node would tell its own: the registered traders, and the office's companies.
-// Nothing of the register leaves this machine. Thread-safe.
+// Answers /v1/register as a node does. No name or price of the register leaves this machine. Thread-safe.
 #pragma once
 
 #include <string>
@@ -7,12 +6,14 @@
 
 #include "cli/local_console/console_keys.h"
 #include "cli/terminal/context.h"
+#include "proto/base/error.h"
 
 namespace kimberlite::cli {
 
-/// Returns the body of a request to /v1/register, with what the holder of the access token in `authorization` may read
-/// added to its first line. It omits whatever no node supplies in time, and the reader then asks the user.
-std::string with_known_traders(const std::string& body, GlobalOptions options, const ConsoleKeys& keys,
-                               std::string_view authorization);
+/// Reads the register with the traders and companies that the holder of the access token in `authorization` may read,
+/// and compares it with the ledger. The reader asks the user about whatever no node supplies in time. Fails like
+/// registers::run_reader_process(), and with the errors of the nodes. REQUIRES: the caller holds a ReaderSlot.
+Result<std::string> answer_register_request(const std::string& body, GlobalOptions options, const ConsoleKeys& keys,
+                                            std::string_view authorization);
 
 }  // namespace kimberlite::cli

@@ -61,7 +61,7 @@ Result<std::optional<std::string>> CachedLedger::stored_record(const std::string
   return read_stored(party, [&](const StateReader& state) { return state.get(key); });
 }
 
-void CachedLedger::note_accepted(const v1::Event& event) {
+void CachedLedger::invalidate_records_of(const v1::Event& event) {
   const auto records = records_concerned(event);
   if (records.empty()) invalidate_all();
   invalidate("correction/");

@@ -56,8 +56,8 @@ class CachedLedger {
   Result<std::optional<std::string>> stored_record(const std::string& party, const std::string& key);
   /// Returns the party for which the current or latest read was made.
   [[nodiscard]] const std::string& reading_party() const { return party_; }
-  /// Drops the cached records that an accepted event may have changed.
-  void note_accepted(const v1::Event& event);
+  /// Drops the cached records that the event may have changed.
+  void invalidate_records_of(const v1::Event& event);
   /// Drops the cached records whose keys start with `prefix`.
   void invalidate(std::string_view prefix);
   /// Drops all cached records, because other clients may have changed them.

@@ -19,6 +19,7 @@
 #include "node/facts/phase.h"
 #include "node/facts/rules_view.h"
 #include "node/facts/verdicts/certificate_ids.h"
+#include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
@@ -63,14 +64,14 @@ bool is_stored(const v1::CertificateRecord& certificate, std::string_view name) 
 }
 
 /// Returns true if only the history stores the field.
-bool is_kept_in_history(std::string_view event, std::string_view name) {
-  if (name == "late_cause") return event != "cert.issue" && event != kRecord;
+bool is_kept_in_history(std::string_view name) {
   return name == "cause" || name == "duplicate_cause" || name == "text";
 }
 
 /// Returns true if a later event has undone the event.
 bool is_undone(const v1::CertificateRecord& certificate, std::string_view event) {
   if (event == "cert.attest") return certificate.vouched_by() != v1::VOUCHER_EXPORTER;
+  if (event == kReceipt || event == kPrintedReceipt) return certificate.received_ms() == 0 || certificate.unchecked();
   if (event == "cert.contest") return !certificate.has_contest();
   return event == kRecord && certificate.state() == v1::CERTIFICATE_STATE_VOIDED;
 }
@@ -152,6 +153,8 @@ Comparison compare_event_fields(const EventContent& event, const json::object& t
   for (int index = 0; index < event.kind->type->field_count(); ++index) {
     const auto& field = *event.kind->type->field(index);
     const std::string name = json_name(field);
+    // The reason for a delay describes no goods.
+    if (name == "late_cause") continue;
     // The user did not choose allocated sources, and a correction may have named the true ones since.
     if (name.contains("origin") || (event_fields.contains("allocated") && (name == "sources" || name == "allocated")))
       continue;
@@ -167,13 +170,37 @@ Comparison compare_event_fields(const EventContent& event, const json::object& t
     const bool is_zero = event_fields.contains(name) && is_empty(*event.message, field);
     if (!is_stored(certificate, name) || (is_hidden_price && kept == nullptr && !is_zero))
       result.uncompared.insert(name);
-    else if (!is_kept_in_history(kind, name))
+    else if (!is_kept_in_history(name))
       result.compare(name, json_text(*value), kept != nullptr ? json_text(*kept) : is_hidden_price ? "encrypted" : "");
-    // A later import of the same row may add the reason for a delay, which the earlier event did not need.
-    else if (!has_cause(line, json_text(*value)) && (name != "late_cause" || !line.cause().empty()))
+    else if (!has_cause(line, json_text(*value)))
       result.compare(name, json_text(*value), line.cause());
   }
   return result;
+}
+
+/// Returns the certificate with the received figures of its first delivery, if it lists the later ones.
+v1::CertificateRecord without_later_deliveries(v1::CertificateRecord certificate) {
+  for (const v1::Delivery& later : certificate.deliveries()) {
+    certificate.set_received_centicarats(certificate.received_centicarats() - later.weight_centicarats());
+    certificate.set_received_value_cents(certificate.received_value_cents() - later.value_cents());
+    certificate.set_received_parcels(certificate.received_parcels() - later.parcels());
+  }
+  return certificate;
+}
+
+EarlierEvent find_delivery_of(const StateReader& state, const v1::ReceiptSupplement& row) {
+  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(row.number());
+  const v1::Delivery* delivery =
+      certificate && !row.id().empty() ? ledger::find_delivery(*certificate, row.id()) : nullptr;
+  if (delivery == nullptr) return {};
+  const json::object kept = message_to_json(*delivery);
+  Comparison comparison;
+  for (const auto& [name, value] : message_to_json(row))
+    if (const json::value* own = kept.if_contains(name))
+      comparison.compare(name, json_text(value), json_text(*own));
+    else if (name == "usd")
+      comparison.uncompared.emplace(name);
+  return {true, std::move(comparison), row.number(), certificate->importer(), {}, "correct.receipt"};
 }
 
 }  // namespace
@@ -217,6 +244,8 @@ EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, st
     facts::resolve_numbers_in(state, event, party).event.other().UnpackTo(&write_off);
     return find_write_off(state, party, write_off);
   }
+  if (event.has_receipt_supplement())
+    return find_delivery_of(state, facts::resolve_numbers_in(state, event, party).event.receipt_supplement());
   if (std::ranges::find(kComparableEvents, event_name(event)) == kComparableEvents.end()) return {};
   const v1::Event resolved = facts::resolve_numbers_in(state, event, party).event;
   const auto content = open_event(resolved);
@@ -230,6 +259,11 @@ EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, st
     const auto line = std::ranges::find(history, kind, &v1::HistoryLine::event);
     if (line == history.end()) return {};
     Comparison comparison = compare_event_fields(*content, typed, *certificate, *line);
+    // A register can list the first delivery, or the total.
+    if (!comparison.differences.empty() && kind == kReceipt && !certificate->deliveries().empty())
+      if (Comparison first = compare_event_fields(*content, typed, without_later_deliveries(*certificate), *line);
+          first.differences.empty())
+        comparison = std::move(first);
     comparison.compare("origin", origins_after(resolved, *certificate).to_string(),
                        ledger::origins_of(*certificate).to_string());
     std::string_view why;
@@ -237,7 +271,7 @@ EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, st
     if ((kind == kReceipt || kind == kPrintedReceipt) && line->by() == party) why = conflict_with_receipt(*certificate);
     const bool can_correct = line->by() == party && facts::is_in_force(state, RulesFeature::kCorrections);
     const std::string_view remedy = can_correct ? remedy_for_entry(kind, *certificate, comparison) : "";
-    return {true, std::move(comparison), id, why, remedy, note_on_corrections(*certificate)};
+    return {true, std::move(comparison), id, line->by(), why, remedy, note_on_corrections(*certificate)};
   };
   const std::string number = event_certificate_number(resolved);
   if (kind != kRecord) return find_in(number);

@@ -20,6 +20,7 @@ struct EarlierEvent {
   bool exists = false;  ///< True if the history has an event of this kind that was not undone.
   Comparison comparison = {};
   std::string id = {};  ///< The certificate's id.
+  std::string by = {};  ///< The party that entered the event.
   /// Set for a cert.issue whose number the signer has in use, because a new number would certify the goods twice. It is
   /// "contradicts_issued" while the certificate can be voided, and then "contradicts_used".
   /// It is "several_deliveries" for the signer's receipt if that is short or has supplements.
@@ -40,7 +41,8 @@ struct EarlierEvent {
 /// cert.arrive, cert.void, cert.lost, cert.replace, receipt.confirm, receipt.refuse and the events of
 /// kimberlite/v1/recording.proto. `party` is the signer's party, without which the printed number of a recorded
 /// certificate is not found. `state` must show only what the signer may read, because the result quotes it.
-/// It also finds a stock.write_off that has its id or its date.
+/// It also finds a stock.write_off that has its id or its date, and a receipt.supplement that has its id. The reason
+/// for a late entry is never compared.
 ///
 /// Confidential prices are compared only if both the event and `state` have them in plaintext. For a reader who cannot
 /// open a value, the result therefore does not depend on the price.

@@ -19,6 +19,7 @@
 #include "node/prepare/seals.h"
 #include "node/prepare/stock/write_offs.h"
 #include "node/prepare/warnings/document_warnings.h"
+#include "node/prepare/warnings/write_off_warnings.h"
 #include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 
@@ -184,9 +185,10 @@ Advice Preparer::advice_from_ledger(const LedgerView& ledger, const Intention& i
                           .lots = &lots_,
                           .unallocated = result.unallocated ? &*result.unallocated : nullptr},
                          result.undated());
-  // The plan of a row compares it with the other rows too.
-  if (auto similar = is_single(intention.way) ? write_offs_.check_single(signer, result.event) : std::nullopt)
-    advice.warnings.push_back(*std::move(similar));
+  // A row is compared with the ledger as part of its whole file.
+  if (is_single(intention.way))
+    if (auto similar = similar_write_off_warning(ledger.visible, lookups_, signer, result.event))
+      advice.warnings.push_back(*std::move(similar));
   if (result.allocation) std::ranges::move(warnings_about(*result.allocation), std::back_inserter(advice.warnings));
   if (auto quota = document_quota_warning(ledger.visible, intention.documents, signer))
     advice.warnings.push_back(*std::move(quota));

@@ -18,7 +18,6 @@
 #include "node/prepare/completion.h"
 #include "node/prepare/consequences.h"
 #include "node/prepare/ledger_view.h"
-#include "node/prepare/rows/write_off_lines.h"
 #include "node/prepare/stock/allocation.h"
 #include "node/prepare/stock/allocator.h"
 #include "node/prepare/stock/declared_lots.h"
@@ -93,7 +92,6 @@ class Preparer {
   TraderDirectory traders_{lookups_.records};
   DeclaredLots lots_{lookups_.records};
   Allocator allocator_{lookups_.stock};
-  WriteOffLines write_offs_{lookups_.records, lookups_.stock, lookups_.height};
   std::map<std::string, std::optional<Usual>> usual_on_ledger_;  ///< by exporter
   std::map<std::string, Usual> usual_in_batch_;                  ///< by signing party
   /// A batch that connects a participant also declares its opening stock, and so knows which goods are in it.

@@ -23,6 +23,11 @@ inline std::string reference_digest(std::string_view reference) {
   return to_upper_ascii(sha256(to_upper_ascii(reference)).hex());
 }
 
+/// Returns the ending of a row's id that stands for this reference.
+inline std::string reference_part(std::string_view reference) {
+  return "-R" + reference_digest(reference).substr(0, kReferenceDigestDigits);
+}
+
 /// `day` counts from 1970-01-01. Both digests are hexadecimal, and `reference` may be empty.
 inline std::string make_row_id(std::string_view party, std::int32_t day, std::string_view row,
                                std::string_view reference) {
@@ -35,11 +40,6 @@ inline std::string make_row_id(std::string_view party, std::int32_t day, std::st
 
 inline bool is_row_id(std::string_view id) {
   return id.size() >= kBareRowId.size() && id.find("-S") == kBareRowId.find("-S");
-}
-
-/// Returns "IN-202703". The default id of a single write-off begins in the same way.
-inline std::string month_of_row_id(std::string_view id) {
-  return std::string(id.substr(0, std::string_view("IN-202703").size()));
 }
 
 /// Returns the part that stands for the reference, or "" if there is none.

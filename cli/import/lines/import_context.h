@@ -19,6 +19,7 @@
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/prepare/dry_run.h"
 #include "node/prepare/next_block.h"
+#include "proto/text/event_json.h"
 
 namespace kimberlite::cli {
 
@@ -30,6 +31,7 @@ struct Submission {
   Signer signer;
   v1::Event event;
   const boost::json::object* typed = &kNothingTyped;  ///< the fields that the row states
+  std::optional<prepare::Encrypted> encrypted = {};   ///< set once a dry run has needed it
 };
 /// Each is sent after the verdict on the one before it.
 using Submissions = std::vector<Submission>;
@@ -41,8 +43,20 @@ struct LeftOut {
 };
 /// Ends a line whose event the ledger already has.
 struct AlreadyEntered {};
+/// Ends the shipment of a row whose certificate was left out. The row has been reported.
+struct Dropped {};
 /// A verdict also ends the line. It comes from a node, a journal or a dry run.
-using LineStep = std::variant<Submissions, Verdict, LeftOut, AlreadyEntered>;
+using LineStep = std::variant<Submissions, Verdict, LeftOut, AlreadyEntered, Dropped>;
+
+inline ImportStep own_step(const registers::ImportLine& line) {
+  return line.follows ? ImportStep::kShipment : ImportStep::kEvent;
+}
+
+/// Returns the refusal with its field named as in the import file.
+inline Error error_of(const RefusalText& refusal) {
+  return {reason_from_name(refusal.reason).value_or(Reason::BAD_REQUEST), json_field_path(refusal.field),
+          refusal.message};
+}
 
 /// A line that has been started and has no final result yet.
 struct ActiveLine {
@@ -89,6 +103,7 @@ struct ImportContext {
   }
   /// Has the contract of ConfidentialImport::prepare(), on any network.
   Result<Result<prepare::Encrypted>> encrypt(const Submission& one) {
+    if (one.encrypted) return Result<Result<prepare::Encrypted>>(std::in_place, *one.encrypted);
     if (!confidential) return Result<Result<prepare::Encrypted>>(std::in_place, prepare::Encrypted{one.event});
     return confidential->prepare(one.signer, now(), one.event, *one.typed);
   }

@@ -46,13 +46,16 @@ LineReviewer::LineReviewer(ImportContext& context, const ImportFile& file)
   for (const auto& [party, own] : events) preparer_.announce(party, own);
 }
 
-Result<LineStep> LineReviewer::review(ActiveLine& active, Submission stated, std::span<const std::string> despite) {
+Result<LineStep> LineReviewer::review(ActiveLine& active, Submission stated, std::span<const std::string> despite,
+                                      bool needs_dry_run) {
   TRY_ASSIGN(prepare::Review reviewed, prepare_event(active, stated, despite));
   if (reviewed.repeated) {
     active.result.correction = reviewed.repeated->id();
+    active.result.row_class = prepare::RowClass::kUnchanged;
     return AlreadyEntered();
   }
   prepare::Advice& advice = active.result.advice;
+  // The row's record may have had warnings.
   reviewed.advice.warnings.insert(reviewed.advice.warnings.begin(), advice.warnings.begin(), advice.warnings.end());
   advice = std::move(reviewed.advice);
   if (reviewed.allocation && reviewed.allocation->refusal) {
@@ -66,10 +69,17 @@ Result<LineStep> LineReviewer::review(ActiveLine& active, Submission stated, std
     if (is_open && context_.options.ask && !context_.options.ask(active.result, warning))
       advice.stops.push_back(warning.name);
   }
-  if (advice.stops.empty() && !reviewed.refusal) return events;
+  const bool may_send = advice.stops.empty() && !reviewed.refusal;
+  if (may_send && !needs_dry_run) return events;
   // A refusal by the rules comes first, because it may only mean that the ledger has the row.
-  TRY_ASSIGN(const auto refusal, predict_refusal(events));
-  if (refusal) return context_.local_refusal(*refusal);
+  TRY_ASSIGN(const auto predicted, predict_refusal(events));
+  if (predicted) {
+    const Submission& own = events.back();
+    const Error refusal{predicted->reason, json_field_path(predicted->field), predicted->message};
+    TRY_ASSIGN(const Error explained, explain(active, own.encrypted ? own.encrypted->event : own.event, refusal));
+    return context_.local_refusal(explained);
+  }
+  if (may_send) return events;
   return reviewed.refusal ? LeftOut{LineOutcome::kRefused, *reviewed.refusal} : stopped_line(active.result);
 }
 
@@ -78,7 +88,8 @@ Result<std::optional<Submission>> LineReviewer::complete_if_refused(const Active
   if (reviewed.allocation && reviewed.allocation->refusal) return std::nullopt;
   TRY_ASSIGN(const bool needs_trader, needs_acknowledgement(stated));
   if (needs_trader) waive_acknowledgement(*active.line, *stated.event.mutable_receipt_confirm());
-  TRY_ASSIGN(const auto refusal, predict_refusal({stated}));
+  Submissions events{stated};
+  TRY_ASSIGN(const auto refusal, predict_refusal(events));
   return refusal ? std::optional(std::move(stated)) : std::nullopt;
 }
 
@@ -158,14 +169,15 @@ Result<Submissions> LineReviewer::with_acknowledgement(const registers::ImportLi
   return events;
 }
 
-Result<std::optional<Error>> LineReviewer::predict_refusal(const Submissions& events) {
+Result<std::optional<Error>> LineReviewer::predict_refusal(Submissions& events) {
   if (context_.is_replay()) context_.ledger.invalidate(ledger::key_of<v1::ClockRecord>());
   RemoteState state(
       [&](const std::string& key) { return context_.ledger.stored_record(events.back().signer.party, key); });
   std::optional<Error> refusal;
-  for (const Submission& one : events) {
+  for (Submission& one : events) {
     TRY_ASSIGN(const auto to_sign, context_.encrypt(one));
     if (!to_sign) return to_sign.error();
+    if (context_.confidential) one.encrypted = *to_sign;
     const auto readable = state.read([&](const StateReader& records) {
       const auto changes = prepare::dry_run_unsigned(records, context_.dry_run_by(one.signer, records), to_sign->event);
       refusal = changes ? std::nullopt : std::optional(changes.error());
@@ -187,9 +199,7 @@ Result<void> LineReviewer::note_verdict(const ActiveLine& active, Verdict& verdi
   RefusalText& refusal = *verdict.refusal;
   const Submission& sent = active.pending.front();
   const auto envelope = context_.journal.payload(active.line->number, sent.step);
-  const Error stated{reason_from_name(refusal.reason).value_or(Reason::BAD_REQUEST), json_field_path(refusal.field),
-                     refusal.message};
-  TRY_ASSIGN(const Error explained, explain(active, envelope ? envelope->events(0) : sent.event, stated));
+  TRY_ASSIGN(const Error explained, explain(active, envelope ? envelope->events(0) : sent.event, error_of(refusal)));
   refusal.message = explained.message;
   return {};
 }

@@ -19,8 +19,10 @@ class LineReviewer {
   LineReviewer(ImportContext& context, const ImportFile& file);
 
   /// Completes `stated`, adds the advice to the line's result, and applies the guards that `despite` does not name.
-  /// The trader's acknowledgement precedes a receipt if the receipt policy requires that.
-  Result<LineStep> review(ActiveLine& active, Submission stated, std::span<const std::string> despite);
+  /// The trader's acknowledgement precedes a receipt if the receipt policy requires that. With `needs_dry_run`, an
+  /// event that the rules would refuse gets that verdict without being sent.
+  Result<LineStep> review(ActiveLine& active, Submission stated, std::span<const std::string> despite,
+                          bool needs_dry_run);
   /// Returns the completed event if the rules are predicted to refuse it. No guard then needs to keep it from the
   /// nodes.
   Result<std::optional<Submission>> complete_if_refused(const ActiveLine& active, Submission stated);
@@ -34,7 +36,7 @@ class LineReviewer {
   Result<bool> needs_acknowledgement(const Submission& own);
   Result<Submissions> with_acknowledgement(const registers::ImportLine& line, Submission own);
   /// Returns the refusal that the rules would give the last event, or nullopt.
-  Result<std::optional<Error>> predict_refusal(const Submissions& events);
+  Result<std::optional<Error>> predict_refusal(Submissions& events);
   Result<Error> explain(const ActiveLine& active, const v1::Event& event, Error refusal);
 
   ImportContext& context_;

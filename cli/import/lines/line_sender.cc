@@ -6,9 +6,20 @@
 
 #include "cli/home/token_key.h"
 #include "node/prepare/stock/allocator.h"
+#include "node/registers/assigned_ids.h"
 #include "proto/messages/envelope.h"
 
 namespace kimberlite::cli {
+namespace {
+
+/// The journal belongs to one file, whose prices cannot have changed.
+std::string bytes_without_value(const v1::Event& event) {
+  v1::Event bare = registers::without_prices(event);
+  if (bare.has_certificate_issue()) bare.mutable_certificate_issue()->clear_encrypted_value();
+  return bare.SerializeAsString();
+}
+
+}  // namespace
 
 // A nonce that derives from the file would confirm a guess at the confidential prices in it.
 LineSender::LineSender(ImportContext& context, const Digest& file)
@@ -31,14 +42,16 @@ Result<std::optional<LineSender::Answered>> LineSender::queue(ActiveLine active)
   const auto* known = context_.journal.find(active.line->number, next.step);
   const auto earlier = known == nullptr ? std::nullopt : known->payload();
   if (!earlier) return sign_and_queue(std::move(active));
-  // An amendment since the earlier run has dropped its attestation, and its allocated lots may have a stop by now.
-  const bool can_be_outdated =
-      next.step == ImportStep::kAttestation || prepare::asks_for_allocation(*active.line->event);
-  if (can_be_outdated && earlier->events(0).SerializeAsString() != next.event.SerializeAsString())
+  // An amendment since the earlier run has dropped its attestation, its allocated lots may have a stop by now, and the
+  // office's records may give a company another pseudonym.
+  const bool can_be_outdated = next.step == ImportStep::kAttestation || next.event.has_certificate_issue() ||
+                               prepare::asks_for_allocation(*active.line->event);
+  if (can_be_outdated && bytes_without_value(earlier->events(0)) != bytes_without_value(next.event))
     return sign_and_queue(std::move(active), sha256(known->envelope).hex());
-  if (known->verdict && !known->verdict->refusal) return Answered{std::move(active), *known->verdict};
+  // An accepted envelope is sent again too, because the ledger seems to lack it. A node that has it repeats its
+  // verdict.
   enqueue({known->envelope, id_of_signed_bytes(known->envelope)}, std::move(active),
-          known->verdict ? Attempt::kRefusedBefore : Attempt::kSignedBefore);
+          known->verdict && known->verdict->refusal ? Attempt::kRefusedBefore : Attempt::kSignedBefore);
   return std::nullopt;
 }
 
@@ -93,7 +106,8 @@ std::vector<SubmitResult> LineSender::wait() {
   std::vector<SubmitResult> results = context_.backend.wait_for_results();
   // Drop all changed records first, so that the lines that have a further step fetch them together.
   for (const auto& [id, verdict] : results)
-    if (verdict && !verdict->refusal) context_.ledger.note_accepted(in_flight_.at(id).first.pending.front().event);
+    if (verdict && !verdict->refusal)
+      context_.ledger.invalidate_records_of(in_flight_.at(id).first.pending.front().event);
   return results;
 }
 
@@ -120,7 +134,7 @@ Result<void> LineSender::submit_follow_ups() {
       TRY_ASSIGN(const auto verdict, context_.backend.submit(sign(*signer, next.event, random_nonce()), next.party));
       if (verdict.refusal) failure = verdict.refusal->message.text();
     }
-    context_.ledger.note_accepted(next.event);
+    context_.ledger.invalidate_records_of(next.event);
     ConfidentialCounts& counts = *context_.report.confidential;
     if (failure.empty()) ++(next.event.other().Is<v1::KeyViewing>() ? counts.viewing_keys : counts.disclosed_texts);
     if (!failure.empty() && context_.options.on_failed_follow_up) context_.options.on_failed_follow_up(next, failure);

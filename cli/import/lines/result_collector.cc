@@ -1,33 +1,23 @@
 #include "cli/import/lines/result_collector.h"
 
 #include <algorithm>
-#include <functional>
-#include <iterator>
 #include <string>
 #include <variant>
 
 #include "cli/import/expectation.h"
 #include "cli/import/genesis_line.h"
-#include "cli/signing/records_concerned.h"
-#include "node/prepare/on_ledger.h"
-#include "node/prepare/rows/cancelled_rows.h"
+#include "kimberlite/v1/options.pb.h"
+#include "node/prepare/reconcile/withdrawn_rows.h"
 #include "node/prepare/rows/corrected_lines.h"
-#include "node/prepare/rows/recorded_lines.h"
 #include "node/prepare/stock/allocator.h"
 #include "node/registers/assigned_ids.h"
 #include "proto/base/civil_time.h"
-#include "proto/base/formats.h"
 #include "proto/messages/event.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 namespace {
-
-/// A collision would only report a row that the ledger has as refused.
-std::size_t duplicate_key(const LineResult& result) {
-  return std::hash<std::string>()(result.party + " " + result.action + " " + result.subject);
-}
 
 void describe_left_out(const LeftOut& end, LineResult& result) {
   result.outcome = end.outcome;
@@ -37,6 +27,14 @@ void describe_left_out(const LeftOut& end, LineResult& result) {
   result.message = end.cause.message;
 }
 
+std::string signer_of_skipped_row(const ImportContext& context, const registers::SheetReading& reading,
+                                  const registers::SkippedRow& row) {
+  if (!context.options.default_actor.empty()) return context.options.default_actor;
+  const std::vector<std::string> parties = context.wallet.parties();
+  const bool is_export = event_kind_named(reading.map.event)->option->signed_by() == v1::EventOption::EXPORTING_BODY;
+  return !is_export && parties.size() == 1 ? parties.front() : exporter_of(context.genesis, row.entry);
+}
+
 }  // namespace
 
 LineResult ResultCollector::blank_result(const registers::ImportLine& line) const {
@@ -44,7 +42,8 @@ LineResult ResultCollector::blank_result(const registers::ImportLine& line) cons
           .action = line.action,
           .party = context_.options.party_of(line),
           .subject = line.event ? event_certificate_number(*line.event) : text_at(line.fields, "number"),
-          .expected = expected_text(line)};
+          .expected = expected_text(line),
+          .follows = line.follows};
 }
 
 void ResultCollector::add_unsendable(const registers::ImportLine& line) {
@@ -67,15 +66,17 @@ void ResultCollector::report_line(const registers::ImportLine& line, LineResult 
   result.differs = differs_from_expected(line, result);
   const bool is_known =
       result.outcome == LineOutcome::kAccepted || result.outcome == LineOutcome::kHeld || result.has_recorded;
-  if (is_known && context_.options.on_certificate_known) context_.options.on_certificate_known(line, result.party);
+  if (is_known && !line.follows && context_.options.on_certificate_known)
+    context_.options.on_certificate_known(line, result.party);
   context_.report.add(std::move(result));
 }
 
 void ResultCollector::add_accepted_event(const ActiveLine& active) {
   const registers::ImportLine& line = *active.line;
-  const auto& [step, signer, plaintext, typed] = active.pending.front();
+  const auto& [step, signer, plaintext, typed, encrypted] = active.pending.front();
   ImportReport& report = context_.report;
   if (step == ImportStep::kRecord) ++report.recorded;
+  if (step == ImportStep::kShipment) ++report.shipped;
   if (step == ImportStep::kAcknowledgement) ++report.acknowledgements;
   if (step == ImportStep::kAttestation) report.history.add_attestation();
   if (step == ImportStep::kEvent && prepare::asks_for_allocation(*line.event)) ++report.allocated;
@@ -95,20 +96,16 @@ void ResultCollector::add(ActiveLine active, const LineStep& end) {
   registers::ImportLine& line = *active.line;
   LineResult& result = active.result;
   const Verdict* verdict = std::get_if<Verdict>(&end);
-  const bool is_refused = verdict != nullptr && verdict->refusal;
+  if (std::holds_alternative<Dropped>(end)) return;
   if (const auto* left_out = std::get_if<LeftOut>(&end)) {
     describe_left_out(*left_out, result);
-  } else if (is_refused) {
+  } else if (verdict != nullptr && verdict->refusal) {
     describe_refusal(*verdict->refusal, *line.event, result);
   } else {
     result.outcome = LineOutcome::kAccepted;
-    if (verdict == nullptr && !result.resumed) mark_on_ledger(*line.event, result);
-    // A file may enter a step again after undoing it, but each recorded certificate answers for one line only.
-    if (verdict != nullptr || prepare::changes_recording(*line.event)) accepted_.push_back(duplicate_key(result));
+    result.on_ledger = verdict == nullptr && !result.resumed;
   }
-  if (is_refused && !expects_refusal(line)) {
-    refused_.emplace_back(&line, std::move(result));
-  } else if (!result.correction.empty()) {
+  if (!result.correction.empty()) {
     corrections_.emplace_back(&line, std::move(result));
   } else {
     report_line(line, std::move(result));
@@ -135,13 +132,6 @@ void ResultCollector::describe_refusal(const RefusalText& refusal, const v1::Eve
         "the column \"id\".");
 }
 
-void ResultCollector::mark_on_ledger(const v1::Event& event, LineResult& result) {
-  result.outcome = LineOutcome::kAccepted;
-  result.on_ledger = true;
-  if (context_.confidential && context_.confidential->is_price_unknown(result.party, event))
-    result.is_price_unchecked = true;
-}
-
 Result<void> ResultCollector::report_corrections() {
   context_.ledger.invalidate_all();
   for (auto& entry : corrections_) {
@@ -159,62 +149,29 @@ Result<void> ResultCollector::report_corrections() {
   return {};
 }
 
-void ResultCollector::report_refused_lines(bool nodes_respond) {
-  context_.ledger.invalidate_all();
-  std::ranges::sort(accepted_);
-  for (std::size_t index = 0; index < refused_.size(); ++index) {
-    const registers::ImportLine& line = *refused_[index].first;
-    LineResult& result = refused_[index].second;
-    const auto upcoming = [this, index](std::size_t offset) {
-      return index + offset < refused_.size() ? refused_[index + offset].first : nullptr;
-    };
-    context_.set_upcoming([upcoming](const std::string&) {
-      std::vector<std::string> records;
-      for (std::size_t offset = 0; offset < kUpcomingIdsMax && upcoming(offset) != nullptr; ++offset)
-        std::ranges::move(records_concerned(*upcoming(offset)->event), std::back_inserter(records));
-      return records;
-    });
-    // A line that repeats an accepted line of the same file is a mistake, so it stays refused.
-    if (nodes_respond && !std::ranges::binary_search(accepted_, duplicate_key(result))) {
-      if (context_.confidential) context_.confidential->open_ahead(upcoming, context_.options.default_actor);
-      const auto compare = [&](const prepare::LedgerView& view) {
-        return prepare::find_on_ledger(view.revealed, *line.event, result.party, *line.filled_fields);
-      };
-      const auto known =
-          context_.ledger.read_view(result.party, context_.now(), prepare::needs_prices(*line.event), compare);
-      nodes_respond = known.has_value();
-      if (known && known->explains(result.reason)) result.message = known->explain(result.message);
-      if (known && known->is_same()) mark_on_ledger(*line.event, result);
-    }
-    if (result.on_ledger) result.advice = {};
-    report_line(line, std::move(result));
-  }
-}
-
-Result<void> ResultCollector::report_cancelled_rows(const registers::SheetReading& reading) {
+Result<void> ResultCollector::report_withdrawn_rows(const registers::SheetReading& reading) {
+  const ImportOptions& options = context_.options;
   std::vector<const registers::SkippedRow*> rows;
   for (const registers::SkippedRow& row : reading.skipped)
-    if (is_certificate_number(row.number) && context_.options.selects(row.line)) rows.push_back(&row);
+    if (!row.entry.empty() && options.selects(row.line)) rows.push_back(&row);
   for (std::size_t index = 0; index < rows.size(); ++index) {
-    const std::string& number = rows[index]->number;
-    const std::string party =
-        context_.options.default_actor.empty() ? exporter_of(context_.genesis, number) : context_.options.default_actor;
+    const registers::SkippedRow& row = *rows[index];
+    const std::string party = signer_of_skipped_row(context_, reading, row);
     context_.set_upcoming([&rows, index](const std::string&) {
       std::vector<std::string> numbers;
       for (std::size_t at = index; at < std::min(rows.size(), index + kUpcomingIdsMax); ++at)
-        numbers.push_back(rows[at]->number);
+        numbers.push_back(rows[at]->entry);
       return numbers;
     });
     auto found = context_.ledger.read_stored(party, [&](const StateReader& state) {
-      return prepare::cancelled_row_warning(state, {party, context_.now()}, number);
+      return prepare::withdrawn_row_warning(state, {party, context_.now()}, {reading.map.event, row.why, row.entry});
     });
     context_.set_upcoming({});
     TRY_ASSIGN(const auto warning, std::move(found));
-    if (warning)
-      context_.report.advice.add({.line = rows[index]->line,
-                                  .action = reading.map.event,
-                                  .subject = number,
-                                  .advice = {.warnings = {*warning}}});
+    if (!warning) continue;
+    LineResult result{.line = row.line, .action = reading.map.event, .party = party, .subject = row.entry};
+    context_.report.add_withdrawn(std::move(result), *warning,
+                                  std::ranges::count(options.despite, prepare::kWithdrawn) > 0);
   }
   return {};
 }

@@ -40,17 +40,9 @@ prepare::TableLookup tables_for(const HttpBackend& backend, const access::Reader
 prepare::CompletionContext completion_context(const HttpBackend& backend, const storage::Snapshot& snapshot,
                                               const v1::GetStatusResponse& status, const access::Reader& reader) {
   prepare::CompletionContext context{.state = snapshot, .status = status, .genesis_time = backend.genesis_time};
-  context.lookups.height = snapshot.tip().height.value;
-  context.lookups.records = record_lister(snapshot, reader);
+  context.lookups = lookups_for(backend, snapshot, reader);
   context.host_party = status.participant();
   context.messages = audience_of(backend, snapshot, reader).messages;
-  const TableWait wait;  // All queries of one request share its deadline.
-  // Prices require full read access. A confidential one is 0 unless the reader may open all of the node's values.
-  if (reader.scope == access::AccessScope::kEverything)
-    context.lookups.usual = prepare::usual_in_tables(
-        tables_for(backend, {.scope = reader.scope, .is_local = access::may_open_values(reader)}, wait));
-  context.lookups.tables = tables_for(backend, reader, wait);
-  context.lookups.stock = context.lookups.tables;
   // With a redaction, the assessment cannot tell an absent record from a hidden one, and searches less.
   if (reader.scope != access::AccessScope::kEverything)
     context.redact_record = [&](std::string_view key, std::optional<std::string> value) {
@@ -79,6 +71,18 @@ Result<ApiResponse> handle_completion(const HttpBackend& backend, const ApiReque
   TRY_ASSIGN(const auto result,
              prepare::complete_events(completion_context(backend, *snapshot, status, reader), *parsed));
   return json_response(result);
+}
+
+prepare::Lookups lookups_for(const HttpBackend& backend, const storage::Snapshot& snapshot,
+                             const access::Reader& reader) {
+  const TableWait wait;  // All queries of one request share its deadline.
+  const prepare::TableLookup tables = tables_for(backend, reader, wait);
+  prepare::Lookups lookups{{}, tables, tables, record_lister(snapshot, reader), snapshot.tip().height.value};
+  // Prices require full read access. A confidential one is 0 unless the reader may open all of the node's values.
+  if (reader.scope == access::AccessScope::kEverything)
+    lookups.usual = prepare::usual_in_tables(
+        tables_for(backend, {.scope = reader.scope, .is_local = access::may_open_values(reader)}, wait));
+  return lookups;
 }
 
 prepare::RecordLister record_lister(const storage::Snapshot& snapshot, const access::Reader& reader) {

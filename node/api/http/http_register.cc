@@ -7,8 +7,11 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/http/company_names.h"
 #include "node/api/http/http_completion.h"
+#include "node/ledger/rules.h"
 #include "node/ledger/state_key.h"
+#include "node/prepare/request/reading_comparison.h"
 #include "proto/base/json_object.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::api {
 namespace {
@@ -27,8 +30,8 @@ Result<access::Reader> uploader(const HttpBackend& backend, const access::Caller
 }
 
 /// Runs the register reader. It first adds the traders and companies that the caller may read to the request's line of
-/// JSON.
-Result<std::string> read_with_companies(const HttpBackend& backend, const ApiRequest& request) {
+/// JSON, and then compares the rows with the ledger.
+Result<std::string> read_and_compare(const HttpBackend& backend, const ApiRequest& request) {
   TRY_ASSIGN(const auto reader, uploader(backend, request.caller));
   const auto names = company_names_for(backend, reader);
   if (!names) return std::unexpected(office::error_for_user(names.error()));
@@ -38,7 +41,12 @@ Result<std::string> read_with_companies(const HttpBackend& backend, const ApiReq
   boost::json::object& header = *parsed;
   prepare::add_traders_to_request(record_lister(*backend.snapshot(), reader), header);
   if (!names->empty()) header["companies"] = boost::json::value_from(*names);
-  return backend.read_register(boost::json::serialize(header).append(request.body, line.size()));
+  TRY_ASSIGN(auto response, backend.read_register(boost::json::serialize(header).append(request.body, line.size())));
+  if (reader.scope != access::AccessScope::kEverything) return response;
+  const auto snapshot = backend.snapshot();
+  return prepare::with_comparison(std::move(response), text_at(header, "party"), *snapshot,
+                                  ledger::ledger_time(*snapshot, snapshot->tip().block_time_ms),
+                                  lookups_for(backend, *snapshot, reader));
 }
 
 }  // namespace
@@ -58,7 +66,7 @@ std::optional<ApiResponse> check_register_upload(const HttpBackend& backend, con
 }
 
 Result<ApiResponse> handle_register(const HttpBackend& backend, const ApiRequest& request) {
-  TRY_ASSIGN(auto response, read_with_companies(backend, request));
+  TRY_ASSIGN(auto response, read_and_compare(backend, request));
   const unsigned status = registers::is_error_response(response) ? 400 : 200;
   return ApiResponse{status, "application/json", kCacheNoStore, false, std::move(response)};
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
 #include <memory>
 #include <utility>
 
@@ -17,8 +18,9 @@
 #include "node/prepare/encryption.h"
 #include "node/prepare/on_ledger.h"
 #include "node/prepare/preparer.h"
+#include "node/prepare/reconcile/file_comparison.h"
+#include "node/prepare/reconcile/withdrawn_rows.h"
 #include "node/prepare/request/senders_ledger.h"
-#include "node/prepare/rows/cancelled_rows.h"
 #include "node/prepare/rows/corrected_lines.h"
 #include "node/prepare/rows/row_planner.h"
 #include "node/prepare/stock/write_off_move.h"
@@ -101,7 +103,7 @@ class RequestCompleter {
         now_(context.status.ledger_time),
         is_confidential_(has_confidential_values(context.state)),
         preparer_(context.lookups, request.events.size()),
-        rows_(context.lookups) {
+        rows_(context.lookups, [&request] { return request.late_cause; }) {
     if (const auto record = ledger_.revealed.get("key/" + request.key)) signer_.ParseFromString(*record);
     party_ = is_party_code(request.key) ? request.key : signer_.party();
     std::vector<const v1::Event*> events;
@@ -110,9 +112,9 @@ class RequestCompleter {
       if (const Result<v1::Event>& stated = printed != nullptr ? printed->record : one.event)
         events.push_back(&*stated);
       if (one.event) rows_.announce(*one.event);
-      if (one.row) rows_.announce_write_offs(one.row->write_off_ids);
     }
     preparer_.announce(party_, events);
+    compare_write_offs();
   }
   RequestCompleter(const RequestCompleter&) = delete;
   RequestCompleter& operator=(const RequestCompleter&) = delete;
@@ -122,10 +124,13 @@ class RequestCompleter {
            std::ranges::any_of(request_.events, states_a_price);
   }
 
-  Result<json::object> entry_for(const TypedEvent& one) {
+  Result<json::object> entry_for(std::size_t index) {
+    const TypedEvent& one = request_.events[index];
     if (!one.row) return entry_for_event(one);
+    RowDetails row = *one.row;
+    if (matches_.contains(index)) row.facts.match = matches_.at(index);
     RowPlan plan;
-    TRY_ASSIGN(json::object entry, one.event ? entry_for_row(one, *one.row, plan) : entry_for_event(one));
+    TRY_ASSIGN(json::object entry, one.event ? entry_for_row(one, std::move(row), plan) : entry_for_event(one));
     entry["plan"] = plan_to_json(plan);
     return entry;
   }
@@ -133,12 +138,24 @@ class RequestCompleter {
   [[nodiscard]] json::array warnings_about_cancelled() const {
     std::vector<EventWarning> warnings;
     for (const std::string& number : request_.cancelled)
-      if (auto warning = cancelled_row_warning(ledger_.visible, {party_, now_}, number))
+      if (auto warning = withdrawn_row_warning(ledger_.visible, {party_, now_}, {"cert.issue", "cancelled", number}))
         warnings.push_back(*std::move(warning));
     return warnings_to_json(warnings);
   }
 
  private:
+  /// The rules would accept an edited write-off again, so it compares those that /v1/register has not.
+  void compare_write_offs() {
+    FileRows file;
+    for (std::size_t index = 0; index < request_.events.size(); ++index) {
+      const TypedEvent& one = request_.events[index];
+      if (!one.row || one.row->has_match) continue;
+      if (one.event && event_name(*one.event).ends_with("write_off")) file.rows.push_back({index, &*one.event});
+      file.names.insert(file.names.end(), one.row->write_off_ids.begin(), one.row->write_off_ids.end());
+    }
+    if (!file.rows.empty()) matches_ = compare_file(ledger_, context_.lookups, party_, file).matches;
+  }
+
   /// Returns the entry for an event that is not completed, because nobody should sign it.
   [[nodiscard]] json::object unsent_entry(const TypedEvent& one, std::string_view key, json::value why) const {
     json::object entry{{"event", one.typed}, {"filled", json::array()}, {key, std::move(why)}};
@@ -155,15 +172,13 @@ class RequestCompleter {
     rows_.bind_number(party_, *one.event);
     const auto next_step = [&] { return rows_.plan(ledger_, {party_, *one.event, one.typed}, row.facts); };
     plan = next_step();
-    if (plan.step == Step::kSkip) return unsent_entry(one, "on_ledger", true);
-    if (plan.step == Step::kAttest)
-      return entry_for_event({event_to_json(plan.attestation), plan.attestation, RowDetails()});
+    if (plan.step == Step::kAttest) return entry_for_event({event_to_json(plan.event), plan.event, RowDetails()});
     std::optional<json::object> record;
-    if (plan.step == Step::kRecord && row.facts.printed) {
-      TRY_ASSIGN(record, entry_for_event({row.typed_record, row.facts.printed->record, RowDetails()}));
+    if (plan.step == Step::kRecord) {
+      TRY_ASSIGN(record, entry_for_event({row.typed_record, plan.event, RowDetails()}));
       row.facts.has_made_record = true;
       if (const json::value* refusal = record->if_contains("refusal")) {
-        plan = {Step::kReject};
+        plan.step = Step::kReject;
         return unsent_entry(one, "refusal", *refusal);
       }
       // The receipt cannot be signed without its record, so it has the same stops.
@@ -171,15 +186,16 @@ class RequestCompleter {
         const Error stopped{Reason::BAD_REQUEST, "", "a stop keeps the row's certificate from being recorded",
                             "Correct the row."};
         json::object entry = unsent_entry(one, "refusal", error_to_json(stopped));
-        plan = {Step::kReject};
+        plan.step = Step::kReject;
         for (const std::string_view key : {"stops", "doubts"}) entry[key] = record->at(key);
         return entry;
       }
-      if (RowPlan after = next_step(); after.step != Step::kSend) plan = std::move(after);
+      RowPlan after = next_step();
+      plan.is_late = after.is_late = plan.is_late || after.is_late;
+      plan.event = after.event;
+      if (after.step != Step::kSend) plan = std::move(after);
     }
-    const bool is_left_out = plan.step == Step::kHold || plan.step == Step::kReject;
-    TRY_ASSIGN(json::object entry, is_left_out ? unsent_entry(one, "refusal", error_to_json(plan.cause))
-                                               : entry_for_listed_event(one, plan));
+    TRY_ASSIGN(json::object entry, entry_for_listed_event(one, plan));
     if (text_at(entry.at("event").get_object(), "number") != text_at(one.typed, "number") &&
         event_certificate_number(*one.event) != number)
       entry.at("filled").get_array().emplace_back("number");
@@ -187,28 +203,24 @@ class RequestCompleter {
     return entry;
   }
 
-  /// Returns the entry for a row's well-formed event. The rules would accept some events again, so it looks them up.
+  /// Returns the entry for the row's own event, and updates `plan` with the result.
   Result<json::object> entry_for_listed_event(const TypedEvent& one, RowPlan& plan) {
     const ListedEvent listed{party_, *one.event, one.typed};
     const auto reject = [&](RowPlan rejection) {
       plan = std::move(rejection);
       return unsent_entry(one, "refusal", error_to_json(plan.cause));
     };
-    const LineMatch match = rows_.look_up(ledger_, listed);
-    const auto with_warning = [&](json::object result) {
-      if (match.warning) result.at("doubts").as_array().push_back(warnings_to_json({*match.warning}).at(0));
-      return result;
-    };
-    if (match.rejection) return reject(*match.rejection);
-    if (auto unfinished = unfinished_correction(ledger_.stored, now_, match.correction))
+    if (plan.is_left_out()) return unsent_entry(one, "refusal", error_to_json(plan.cause));
+    if (auto unfinished = unfinished_correction(ledger_.stored, now_, plan.correction))
       return reject(*std::move(unfinished));
-    if (match.is_on_ledger) {
-      plan.comparison.uncompared.merge(find_on_ledger(ledger_.revealed, *one.event, party_).comparison.uncompared);
-      return with_warning(unsent_entry(one, "on_ledger", true));
+    if (plan.row_class == RowClass::kUnchanged) {
+      json::object entry = unsent_entry(one, "on_ledger", true);
+      if (plan.warning) entry["doubts"] = warnings_to_json({*plan.warning});
+      return entry;
     }
-    TRY_ASSIGN(json::object entry, entry_for_event(one, &plan));
-    if (entry.contains("refusal")) return entry;
-    if (!entry.at("stops").get_array().empty()) return with_warning(std::move(entry));
+    TRY_ASSIGN(json::object entry, entry_for_event({one.typed, plan.event, one.row}, &plan));
+    if (entry.contains("on_ledger")) plan.row_class = RowClass::kUnchanged;
+    if (entry.contains("refusal") || !entry.at("stops").get_array().empty()) return entry;
     // A client reports each row that it has signed as done, which a pending correction is not.
     if (auto unfinished = unfinished_correction(ledger_.stored, now_, rows_.note_accepted(ledger_, listed))) {
       unfinished->why = "needs_signatures";
@@ -217,10 +229,10 @@ class RequestCompleter {
                                               "Send it as a single event.");
       return reject(*std::move(unfinished));
     }
-    return with_warning(std::move(entry));
+    return entry;
   }
 
-  /// If the event repeats one on the ledger, adds the result of comparing them to `plan`, unless that is null.
+  /// If the event is refused because the ledger has its row, replaces `plan`, unless that is null.
   Result<json::object> entry_for_event(const TypedEvent& one, RowPlan* plan = nullptr) {
     if (!one.event) return unsent_entry(one, "refusal", error_to_json(one.event.error()));
     Review review = preparer_.review(ledger_, intention_of(one));
@@ -258,16 +270,13 @@ class RequestCompleter {
     const RefusedEvent refused{review.refusal || !to_sign ? review.event : *to_sign, party_, request_.dry_run_key,
                                context_.status.chain_id, context_.status.block};
     const auto move = preparer_.explain(ledger_, refused, outcome.error());
-    EarlierEvent earlier = request_.dry_run_key ? find_earlier(one, review.event) : EarlierEvent();
-    if (plan != nullptr) plan->comparison.uncompared.merge(earlier.comparison.uncompared);
-    if (plan != nullptr && earlier.explains(reason_name(outcome.error().reason))) {
-      outcome.error().message = earlier.explain(outcome.error().message);
-      plan->comparison.differences = earlier.comparison.differences;
-      plan->why = earlier.why;
-      plan->values = {{"id", earlier.id}};
-      if (!earlier.remedy.empty()) plan->values["remedy"] = earlier.remedy;
+    if (auto known = plan != nullptr ? rows_.explain_refusal(ledger_, {party_, *one.event, one.typed}, outcome.error())
+                                     : std::nullopt) {
+      *plan = *std::move(known);
+      if (plan->is_left_out()) outcome.error() = plan->cause;
     }
-    if (earlier.is_same())
+    if (plan != nullptr ? plan->row_class == RowClass::kUnchanged
+                        : request_.dry_run_key && find_earlier(one, review.event).is_same())
       entry["on_ledger"] = true;
     else if (request_.dry_run_key && !context_.status.is_progressing)
       return std::unexpected(stale_node_error(context_.status.why));
@@ -368,6 +377,7 @@ class RequestCompleter {
   const LedgerView ledger_ = records_.view();
   v1::KeyRecord signer_;
   std::string party_;
+  std::map<std::size_t, RowMatch> matches_;  ///< by the index of the event
 };
 
 }  // namespace
@@ -375,8 +385,8 @@ class RequestCompleter {
 Result<json::object> complete_events(const CompletionContext& context, const CompletionRequest& request) {
   RequestCompleter completer(context, request);
   json::array events;
-  for (const TypedEvent& one : request.events) {
-    TRY_ASSIGN(json::object entry, completer.entry_for(one));
+  for (std::size_t index = 0; index < request.events.size(); ++index) {
+    TRY_ASSIGN(json::object entry, completer.entry_for(index));
     events.push_back(std::move(entry));
   }
   json::object response{{"events", std::move(events)}};

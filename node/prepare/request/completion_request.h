@@ -77,7 +77,7 @@ struct CompletionContext {
 ///
 /// A row of a register gets the verdict of `kimberlite import`, and "plan" from plan_to_json(). If its printed
 /// certificate must be recorded first, "record" is the entry for that event. A row with "stops" is not applied.
-/// If the request lists cancelled numbers, the response has "cancelled" with the results of cancelled_row_warning().
+/// If the request lists cancelled numbers, the response has "cancelled" with the results of withdrawn_row_warning().
 ///
 /// On a network with confidential values, "event" never has a plaintext price. An event that can have one also gets:
 /// - "plaintext": the completed event with its dollars;

@@ -37,6 +37,16 @@ Result<v1::CertificateRecord> parse_stated(const json::value& fields, const std:
   return stated;
 }
 
+Result<RowMatch> parse_match(const json::value& value, const std::string& place) {
+  const json::object* match = value.if_object();
+  const json::value* entry = match == nullptr ? nullptr : match->if_contains("resembles");
+  if (match == nullptr || (entry != nullptr && !entry->is_object()))
+    return fail(Reason::BAD_REQUEST, place, "expected the line's match from /v1/register, or {}");
+  TRY_ASSIGN(const bool is_unchecked, flag_in(*match, "unchecked", place));
+  return RowMatch{text_at(*match, "same"),
+                  entry == nullptr ? std::nullopt : std::optional(entry_from_json(entry->get_object())), is_unchecked};
+}
+
 /// Ignores unknown keys. A cert.record event with a malformed field only makes its own row fail.
 Result<RowDetails> parse_row_details(const json::value& row, const std::string& place) {
   const json::object* object = row.if_object();
@@ -55,6 +65,12 @@ Result<RowDetails> parse_row_details(const json::value& row, const std::string& 
   }
   TRY_ASSIGN(const bool has_declared_weight, flag_in(*object, "has_declared_weight", place));
   TRY_ASSIGN(details.keeps_consignee_name, flag_in(*object, "consignee_named", place));
+  TRY_ASSIGN(details.facts.is_of_register, flag_in(*object, "register", place));
+  TRY_ASSIGN(details.facts.follows, flag_in(*object, "follows", place));
+  if (const auto* match = object->if_contains("match")) {
+    TRY_ASSIGN(details.facts.match, parse_match(*match, place + ".match"));
+    details.has_match = true;
+  }
   if (const auto* stated = object->if_contains("stated")) {
     TRY_ASSIGN(auto fields, parse_stated(*stated, place + ".stated"));
     details.facts.stated = std::move(fields);
@@ -115,6 +131,7 @@ Result<CompletionRequest> parse_completion_request(const std::string& body) {
   }
   TRY_ASSIGN(parsed.keeps_consignee_name, flag_in(object, "consignee_named"));
   TRY_ASSIGN(parsed.is_batch, flag_in(object, "batch"));
+  parsed.late_cause = text_at(object, "late_cause");
   if (key && key->size() == PublicKey::kSize)
     parsed.key = to_hex(*key);
   else if (!is_party_code(parsed.key))
@@ -147,6 +164,8 @@ json::object plan_to_json(const RowPlan& plan) {
   constexpr std::array<std::string_view, 6> kStepNames{"send", "record", "hold", "reject", "attest", "skip"};
   constexpr std::array<std::string_view, 4> kHistoryNames{"", "matching", "differing", "only_in_file"};
   json::object object{{"step", kStepNames.at(static_cast<std::size_t>(std::to_underlying(plan.step)))}};
+  object["class"] = name_of(plan.row_class);
+  if (plan.is_late) object["late"] = true;
   plan.comparison.add_to(object);
   if (!plan.why.empty()) object["why"] = plan.why;
   const bool is_history = plan.history != RowPlan::History::kNone;
@@ -155,6 +174,13 @@ json::object plan_to_json(const RowPlan& plan) {
   if (!plan.why.empty() || is_history || plan.values.contains("remedy") || plan.values.contains("opening_lots"))
     object["values"] = plan.values;
   return object;
+}
+
+json::object match_to_json(const RowMatch& match, const FileRows::Row& row) {
+  if (match.is_unchecked) return {{"unchecked", true}};
+  if (!match.same.empty()) return {{"same", match.same}};
+  if (!match.resembles) return {};
+  return {{"row", to_json(row.entry().value())}, {"resembles", to_json(*match.resembles)}};
 }
 
 }  // namespace kimberlite::prepare

@@ -213,7 +213,7 @@ std::optional<RowPlan> plan_recorded_export(const StateReader& state, const std:
   attestation.set_weight_centicarats(best.record.weight_centicarats());
   attestation.set_revision(best.record.revision());
   plan.step = RowPlan::Step::kAttest;
-  plan.attestation = make_event(attestation);
+  plan.event = make_event(attestation);
   return plan;
 }
 

@@ -3,6 +3,7 @@
 #include <absl/strings/str_cat.h>
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -282,6 +283,11 @@ RowPlan plan_usual_row(const StateReader& state, TimeMs ledger_time, const std::
 }
 
 }  // namespace
+
+std::string_view name_of(RowClass row_class) {
+  constexpr std::array<std::string_view, 3> kClassNames{"unchanged", "new", "changed"};
+  return kClassNames.at(std::to_underlying(row_class));
+}
 
 RowPlan plan_row(const StateReader& state, TimeMs ledger_time, const std::string& party, const v1::Event& event,
                  const RowFacts& row) {

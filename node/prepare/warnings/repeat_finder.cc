@@ -78,11 +78,9 @@ bool has_same_goods(const v1::CertificateRecord& record, const v1::CertificateIs
          are_compatible(optional_fields(record), optional_fields(issue));
 }
 
-/// Round weights are equal by chance, so they never count.
 bool has_similar_goods(const v1::CertificateRecord& record, const v1::CertificateIssue& issue) {
-  constexpr std::int64_t kRoundCenticarats = 25;
   const std::int64_t weight = issue.weight_centicarats();
-  return weight % kRoundCenticarats != 0 && record.weight_centicarats() == weight &&
+  return !is_round_weight(weight) && record.weight_centicarats() == weight &&
          (record.issue_day() == issue.issue_day() ||
           (issue.value_cents() != 0 && record.value_cents() == issue.value_cents()));
 }

@@ -38,6 +38,12 @@ inline constexpr std::size_t kSearchedEventsMax = 4;
 /// More events than that are compared with a list of the signer's newest certificates, in pages of this size.
 inline constexpr std::size_t kListedCertificatesMax = 500;
 
+/// Round weights are equal by chance, so they never show that two entries are the same goods.
+inline bool is_round_weight(std::int64_t centicarats) {
+  constexpr std::int64_t kQuarterCaratCenticarats = 25;
+  return centicarats % kQuarterCaratCenticarats == 0;
+}
+
 struct TableResponse {
   std::string json;
   bool is_stale = false;  ///< True if the node says that its tables may lack recent events.

@@ -14,8 +14,9 @@
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/facts/verdicts/printed_certificate.h"
 #include "node/guidance/actions.h"
+#include "node/facts/state_view.h"
 #include "node/prepare/on_ledger.h"
-#include "node/prepare/rows/write_off_lines.h"
+#include "node/prepare/warnings/write_off_warnings.h"
 #include "node/prepare/seals.h"
 #include "node/prepare/warnings/warnings.h"
 #include "proto/messages/event.h"
@@ -133,10 +134,10 @@ TEST_P(PaperAndFindings, AnExporterClosesAloneOnlyIfTheImporterIsNotConnected) {
 }
 
 TEST(WriteOffWarnings, SayIfTheEarlierOnesAreUnreadable) {
-  WriteOffLines without_tables([](const auto&...) { return Result<void>(); }, {}, 0);
+  const facts::StateView empty([](std::string_view) { return std::nullopt; });
   v1::StockWriteOff entry;
   entry.set_write_off_day(20'000);
-  EXPECT_EQ(without_tables.check_single({"IN", TimeMs{}}, make_event(entry)).value().name, "write_off_unchecked");
+  EXPECT_EQ(similar_write_off_warning(empty, {}, {"IN", TimeMs{}}, make_event(entry)).value().name, "write_off_unchecked");
 }
 
 TEST_P(PaperAndFindings, HeldGoodsAreMeasuredOnce) {

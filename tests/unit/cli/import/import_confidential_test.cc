@@ -103,7 +103,7 @@ class ConfidentialImports : public ::testing::Test {
     auto journal = journal_name.empty() ? ImportJournal::open_read_only(path, file.digest, genesis_.chain_id).value()
                                         : ImportJournal::open(path, file.digest, genesis_.chain_id).value();
     const ReviewTexts reviews(imported_reviews_folder(folder_.path()), false);
-    EXPECT_TRUE(journal_name.empty() || carry_over_accepted(journal, file, "", genesis_.chain_id, reviews));
+    EXPECT_TRUE(journal_name.empty() || carry_over_accepted(journal, file, "", genesis_.chain_id, genesis_.genesis->rules(), reviews));
     registers::assign_ids(file, "", kNewestRulesVersion, true);
     ImportOptions options;
     EXPECT_TRUE(generate_admission_keys(file, options, wallet_, true));

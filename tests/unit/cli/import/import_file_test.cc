@@ -230,26 +230,26 @@ TEST_F(EarlierVersions, AcceptedEventsAreCarriedOver) {
   const ImportFile corrected =
       *registers::read_import(std::string(kSupplements) + "receipt.supplement,EC,BW-0000801,20.00,200.00,1\n", {});
   auto journal = open("bbbbbbbbbbbbbbbb");
-  EXPECT_EQ(carry_over_accepted(journal, corrected, "", kChain), (CarriedOver{2, {"r.csv"}}));
+  EXPECT_EQ(carry_over_accepted(journal, corrected, "", kChain, kFirstRulesVersion), (CarriedOver{2, {"r.csv"}}));
   EXPECT_TRUE(journal.find(2, ImportStep::kEvent)->verdict);
   EXPECT_TRUE(journal.find(3, ImportStep::kEvent)->verdict);
   EXPECT_EQ(journal.find(4, ImportStep::kEvent), nullptr) << "the event was refused";
   EXPECT_EQ(journal.find(5, ImportStep::kEvent), nullptr) << "a third identical line is a new event";
-  EXPECT_EQ(carry_over_accepted(journal, corrected, "", kChain), CarriedOver{}) << "once";
+  EXPECT_EQ(carry_over_accepted(journal, corrected, "", kChain, kFirstRulesVersion), CarriedOver{}) << "once";
 
   auto third = open("cccccccccccccccc");
-  EXPECT_EQ(carry_over_accepted(third, corrected, "", kChain)->events, 2U) << "two journals record the same two events";
+  EXPECT_EQ(carry_over_accepted(third, corrected, "", kChain, kFirstRulesVersion)->events, 2U) << "two journals record the same two events";
 }
 
 TEST_F(EarlierVersions, AreRecognizedByContentUnderAnotherName) {
   auto saved_again = open("bbbbbbbbbbbbbbbb", "r (1).csv");
   const ImportFile same = *registers::read_import(kSupplements, {});
-  EXPECT_EQ(carry_over_accepted(saved_again, same, "", kChain), (CarriedOver{2, {"r.csv"}}));
+  EXPECT_EQ(carry_over_accepted(saved_again, same, "", kChain, kFirstRulesVersion), (CarriedOver{2, {"r.csv"}}));
 
   std::string next_week = "event,actor,number,carats,usd,parcels\n";
   next_week += "receipt.supplement,EC,BW-0000801,20.00,200.00,1\nreceipt.supplement,EC,BW-0000803,1.00,10.00,1\n";
   auto other = open("cccccccccccccccc", "s.csv");
-  EXPECT_EQ(carry_over_accepted(other, *registers::read_import(next_week, {}), "", kChain), CarriedOver{})
+  EXPECT_EQ(carry_over_accepted(other, *registers::read_import(next_week, {}), "", kChain, kFirstRulesVersion), CarriedOver{})
       << "only one of the two lines matches the earlier file";
 }
 
@@ -258,8 +258,8 @@ TEST_F(EarlierVersions, IgnoresOtherPartiesAndNetworks) {
   std::string of_others(kSupplements);
   for (std::size_t at = 0; (at = of_others.find(",EC,", at)) != std::string::npos;) of_others.replace(at, 4, ",IN,");
   auto journal = open("cccccccccccccccc");
-  EXPECT_EQ(carry_over_accepted(journal, *registers::read_import(of_others, {}), "", kChain), CarriedOver{});
-  EXPECT_EQ(carry_over_accepted(journal, same, "", sha256("another chain")), CarriedOver{});
+  EXPECT_EQ(carry_over_accepted(journal, *registers::read_import(of_others, {}), "", kChain, kFirstRulesVersion), CarriedOver{});
+  EXPECT_EQ(carry_over_accepted(journal, same, "", sha256("another chain"), kFirstRulesVersion), CarriedOver{});
 }
 
 // The journal below has the exact format of the first release, which users must be able to resume.

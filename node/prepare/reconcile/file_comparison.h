@@ -1,0 +1,54 @@
+// Compares a whole file with the entries that its office has on the ledger, before anything is signed. It finds the
+// entries that the file lacks, and the rows that may be edits of them. The result depends only on the file and the
+// ledger, so it is the same on every computer. Not thread-safe.
+//
+// A file that names some of the office's entries is a later version of an imported one. Only then is an entry
+// *missing*: the file lacks it, although it is of the same kind and office, and lies within the file's months. In such
+// a file, little resemblance suffices for a possible edit. In any other file, it takes more than chance can explain.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "kimberlite/v1/event.pb.h"
+#include "node/prepare/ledger_view.h"
+#include "node/prepare/reconcile/entries.h"
+
+namespace kimberlite::prepare {
+
+/// What the whole file shows about one row. Its plan (rows/row_planner.h) needs it.
+struct RowMatch {
+  std::string same = {};                ///< The id of the write-off that the row stands for, if that is not its own.
+  std::optional<Entry> resembles = {};  ///< An entry that the file lacks, and of which the row may be an edit.
+  bool is_unchecked = false;            ///< True for a write-off if the earlier ones could not be listed.
+};
+
+/// The rows of one party.
+struct FileRows {
+  struct Row {
+    std::size_t key;          ///< Identifies the row in the result.
+    const v1::Event* event;   ///< Well-formed, and with its assigned id.
+    std::string trader = {};  ///< The importing trader, if only the row's printed certificate names one.
+
+    /// Returns nullopt unless the row moves carats.
+    [[nodiscard]] std::optional<Entry> entry() const;
+  };
+  std::vector<Row> rows = {};
+  /// The numbers and ids in rows that are faulty or skipped. Their entries are not missing.
+  std::vector<std::string> names = {};
+};
+
+struct FileComparison {
+  std::map<std::size_t, RowMatch> matches = {};  ///< By the row's key. Most rows have none.
+  /// Ordered by kind and date. It is nullopt if the tables could not list all entries.
+  std::optional<std::vector<Entry>> missing = std::vector<Entry>();
+};
+
+/// `ledger.visible` is read only for write-offs and later deliveries.
+FileComparison compare_file(const LedgerView& ledger, const Lookups& lookups, const std::string& party,
+                            const FileRows& file);
+
+}  // namespace kimberlite::prepare
