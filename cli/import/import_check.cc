@@ -90,7 +90,6 @@ void print_check(const ImportReport& check, std::ostream& out) {
   const auto record_only =
       static_cast<std::uint64_t>(std::ranges::count_if(check.differing, &LineResult::has_recorded));
   const std::uint64_t to_send = check.as_expected() - check.accepted_before;
-  check.comparison.print_counts(out);
   out << format_count(to_send) << (to_send == 1 ? " row" : " rows") << " can be sent"
       << (record_only > 0 ? " in full\n" : "\n");
   if (record_only > 0)
@@ -104,6 +103,7 @@ void print_check(const ImportReport& check, std::ostream& out) {
         << " will be skipped, because the event is unknown to this release or the signing key is not in the home "
            "folder\n";
   }
+  check.comparison.print_counts(out);
   if (check.time_mismatches > 0) out << time_mismatch_notice(check.time_mismatches);
   if (check.confidential) check.confidential->print_unchecked(out);
   check.history.print(out, true);

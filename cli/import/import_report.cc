@@ -292,7 +292,6 @@ json::object ImportReport::to_json() const {
 }
 
 void ImportReport::print(std::ostream& out) const {
-  comparison.print_counts(out);
   FieldList fields;
   const auto count = [](std::uint64_t number) { return number == 0 ? std::string() : format_count(number); };
   fields.add("rows accepted", format_count(accepted));
@@ -323,6 +322,7 @@ void ImportReport::print(std::ostream& out) const {
     fields.add("rows with the expected result", format_count(as_expected()) + " of " + format_count(lines - left_out));
   fields.add("time", tenths(seconds) + " s");
   fields.print(out);
+  comparison.print_counts(out);
   if (time_mismatches > 0) out << '\n' << time_mismatch_notice(time_mismatches);
   if (confidential) confidential->print_unchecked(out);
   history.print(out, false);

@@ -1,6 +1,7 @@
 #include "node/prepare/on_ledger.h"
 
 #include <google/protobuf/message.h>
+#include <google/protobuf/text_format.h>
 #include <google/protobuf/util/message_differencer.h>
 
 #include <absl/strings/str_cat.h>
@@ -139,8 +140,43 @@ std::string_view remedy_for_entry(std::string_view kind, const v1::CertificateRe
   return is_receipt ? "correct.receipt" : "correct.certificate";
 }
 
+/// Returns bytes that are equal for equal values of a field.
+std::string raw_value(const google::protobuf::Message& message, const google::protobuf::FieldDescriptor& field) {
+  using Field = google::protobuf::FieldDescriptor;
+  const auto& values = *message.GetReflection();
+  std::string bytes;
+  for (int at = 0; field.is_repeated() && at < values.FieldSize(message, &field); ++at)
+    absl::StrAppend(&bytes, "\n",
+                    field.message_type() != nullptr ? values.GetRepeatedMessage(message, &field, at).SerializeAsString()
+                                                    : values.GetRepeatedString(message, &field, at));
+  if (field.is_repeated()) return bytes;
+  if (field.cpp_type() == Field::CPPTYPE_STRING) return values.GetString(message, &field);
+  if (field.cpp_type() == Field::CPPTYPE_INT64) return std::to_string(values.GetInt64(message, &field));
+  if (field.cpp_type() == Field::CPPTYPE_INT32) return std::to_string(values.GetInt32(message, &field));
+  google::protobuf::TextFormat::PrintFieldValueToString(message, &field, -1, &bytes);
+  return bytes;
+}
+
+/// Returns true if the record has the very values that the event states. Most rows of a register are unchanged, and
+/// making the texts for compare_event_fields() would take a fifth of its import.
+bool has_identical_values(const EventContent& event, const json::object& typed,
+                          const v1::CertificateRecord& certificate) {
+  for (int index = 0; index < event.kind->type->field_count(); ++index) {
+    const auto& field = *event.kind->type->field(index);
+    if (field.name().contains("origin") || field.name() == "late_cause") continue;
+    const v1::FieldOption& option = field_option(field);
+    if (option.default_() != v1::FieldOption::AS_DECLARED && is_omitted(*event.message, field, typed)) continue;
+    const auto* kept = field_named(*certificate.GetDescriptor(), name_in_record(event.kind->name, json_name(field)));
+    const bool is_stated = !is_empty(*event.message, field) || can_state_none(field);
+    if (!is_stated || kept == nullptr || raw_value(*event.message, field) != raw_value(certificate, *kept))
+      return false;
+  }
+  return true;
+}
+
 Comparison compare_event_fields(const EventContent& event, const json::object& typed,
                                 const v1::CertificateRecord& certificate, const v1::HistoryLine& line) {
+  if (has_identical_values(event, typed, certificate)) return {};
   const std::string_view kind = event.kind->name;
   auto event_fields = with_typed_zeros(*event.message, typed);
   auto record = message_to_json(certificate);
@@ -271,7 +307,14 @@ EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, st
     if ((kind == kReceipt || kind == kPrintedReceipt) && line->by() == party) why = conflict_with_receipt(*certificate);
     const bool can_correct = line->by() == party && facts::is_in_force(state, RulesFeature::kCorrections);
     const std::string_view remedy = can_correct ? remedy_for_entry(kind, *certificate, comparison) : "";
-    return {true, std::move(comparison), id, line->by(), why, remedy, note_on_corrections(*certificate)};
+    return {true,
+            std::move(comparison),
+            id,
+            line->by(),
+            why,
+            remedy,
+            note_on_corrections(*certificate),
+            certificate->state() == v1::CERTIFICATE_STATE_VOIDED};
   };
   const std::string number = event_certificate_number(resolved);
   if (kind != kRecord) return find_in(number);

@@ -27,6 +27,7 @@ struct EarlierEvent {
   std::string_view why = {};
   std::string_view remedy = {};  ///< The correction that can give the ledger the event's values, if there is one.
   std::string note = {};         ///< The result of note_on_corrections().
+  bool is_voided = false;        ///< True if the certificate is void.
 
   [[nodiscard]] bool is_same() const { return exists && comparison.differences.empty(); }
   /// Returns true if the differences are why a row that the rules refuse with this reason code is not skipped.

@@ -8,7 +8,9 @@
 #include <array>
 #include <charconv>
 #include <cstdint>
+#include <functional>
 #include <limits>
+#include <map>
 #include <optional>
 
 #include "kimberlite/v1/confidential.pb.h"
@@ -398,9 +400,13 @@ std::string json_name(const FieldDescriptor& field) {
 }
 
 const FieldDescriptor* field_named(const google::protobuf::Descriptor& type, std::string_view name) {
-  for (int index = 0; index < type.field_count(); ++index)
-    if (json_name(*type.field(index)) == name) return type.field(index);
-  return nullptr;
+  // Every cell of an import is looked up here. The cache has at most one entry for each field of the schema.
+  thread_local std::map<const google::protobuf::Descriptor*, std::map<std::string, int, std::less<>>> indexes;
+  const auto [known, is_new] = indexes.try_emplace(&type);
+  for (int index = 0; is_new && index < type.field_count(); ++index)
+    known->second.emplace(json_name(*type.field(index)), index);
+  const auto found = known->second.find(name);
+  return found == known->second.end() ? nullptr : type.field(found->second);
 }
 
 const google::protobuf::EnumValueDescriptor* enum_value_named(const EnumDescriptor& type, std::string_view name) {

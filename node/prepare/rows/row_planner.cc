@@ -50,20 +50,18 @@ std::string restating_key(std::string_view action, const std::string& id) {
   return absl::StrCat(std::string(action), " ", number_key(id));
 }
 
+/// Opening a price can take a request, so it is done only for an event that can have one.
+EarlierEvent find_entry_of(const LedgerView& ledger, const ListedEvent& row) {
+  const bool has_prices = !event_kind_named(event_name(row.event))->price_fields.empty();
+  return find_on_ledger(has_prices ? ledger.revealed : ledger.visible, row.event, row.party, row.typed);
+}
+
 RowPlan plan_for_changed(const EarlierEvent& earlier, Error refusal) {
   refusal.message = earlier.explain(refusal.message);
   RowPlan plan{Step::kSend, std::move(refusal), earlier.why, {{"id", earlier.id}}, earlier.comparison};
   if (!earlier.remedy.empty()) plan.values["remedy"] = earlier.remedy;
   plan.row_class = RowClass::kChanged;
   return plan;
-}
-
-/// The ledger keeps a voided certificate as it was issued, so its row is unchanged.
-std::optional<EventWarning> voided_row_warning(const StateReader& state, const std::string& id) {
-  if (ledger::Transaction(state).find<v1::CertificateRecord>(id).value().state() != v1::CERTIFICATE_STATE_VOIDED)
-    return std::nullopt;
-  return make_warning("row_voided", "The certificate {number} is void on the ledger. Mark its row as cancelled.",
-                      {{"number", id}});
 }
 
 RowPlan plan_for_possible_edit(const LedgerView& ledger, const Entry& entry) {
@@ -133,18 +131,22 @@ void RowPlanner::compare_with_entry(const LedgerView& ledger, const ListedEvent&
   plan.correction = match.correction;
   plan.warning = std::move(match.warning);
   if (match.is_on_ledger || stated.was_entered) plan.row_class = RowClass::kUnchanged;
-  // A row that repeats an accepted row of the same file is a mistake, which the rules report.
+  // A row that repeats an entered row of the same file is a mistake, which the rules report.
   if (stated.was_entered || accepted_.contains(key_of_row(row))) return;
 
-  EarlierEvent earlier = find_on_ledger(ledger.revealed, row.event, row.party, row.typed);
+  if (match.is_on_ledger && changes_recording(row.event)) accepted_.insert(key_of_row(row));
+  EarlierEvent earlier = find_entry_of(ledger, row);
   const std::optional<Reason> refusal = refusal_of_repeat(row.event);
   plan.may_repeat = earlier.exists;
   plan.comparison.uncompared.merge(earlier.comparison.uncompared);
   if (match.is_on_ledger || !earlier.exists || !refusal) return;
   if (earlier.is_same() || is_restated_by_file(ledger.visible, earlier.id)) {
     plan.row_class = RowClass::kUnchanged;
-    if (stated.is_of_register && row.event.has_certificate_issue())
-      plan.warning = voided_row_warning(ledger.visible, earlier.id);
+    if (earlier.is_same()) accepted_.insert(key_of_row(row));
+    if (earlier.is_voided && stated.is_of_register && row.event.has_certificate_issue())
+      plan.warning =
+          make_warning("row_voided", "The certificate {number} is void on the ledger. Mark its row as cancelled.",
+                       {{"number", earlier.id}});
   } else if (earlier.by == row.party) {
     replace_plan(plan, plan_for_changed(earlier, {*refusal, "number", earlier.id + " already has such an entry"}));
   }
@@ -205,7 +207,7 @@ void RowPlanner::set_next_event(const LedgerView& ledger, const ListedEvent& row
 std::optional<RowPlan> RowPlanner::explain_refusal(const LedgerView& ledger, const ListedEvent& row,
                                                    const Error& refusal) {
   if (accepted_.contains(key_of_row(row))) return std::nullopt;
-  const EarlierEvent earlier = find_on_ledger(ledger.revealed, row.event, row.party, row.typed);
+  const EarlierEvent earlier = find_entry_of(ledger, row);
   if (earlier.explains(reason_name(refusal.reason))) return plan_for_changed(earlier, refusal);
   if (!earlier.is_same()) return std::nullopt;
   unsettled_rows_.erase(number_key(row.event.certificate_issue().number()));

@@ -75,7 +75,7 @@ class RowPlanner {
   // Each set has at most one entry for each row of the file.
   std::set<std::string> restating_;       ///< the event and number of each row that restates or undoes an entry
   std::set<std::string> write_off_ids_;   ///< of the rows so far
-  std::set<std::size_t> accepted_;        ///< a hash of the party, event and number of each accepted row
+  std::set<std::size_t> accepted_;        ///< a hash of the party, event and number of each row that is entered
   std::set<std::string> unsettled_rows_;  ///< the number of each cert.issue that is neither unchanged nor accepted
 };
 

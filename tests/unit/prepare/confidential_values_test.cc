@@ -253,7 +253,7 @@ TEST_F(ConfidentialCompletion, PlansTheRowsOfARegisterInOrder) {
   EXPECT_FALSE(first.contains("refusal")) << first;
   EXPECT_FALSE(first.at("record").at("event").as_object().contains("usd"));
   const json::object& second = response.at("events").at(1).as_object();
-  EXPECT_EQ(second.at("plan"), json::parse(R"({"step":"reject","why":"contradicts",)"
+  EXPECT_EQ(second.at("plan"), json::parse(R"({"step":"reject","class":"changed","why":"contradicts",)"
                                            R"("values":{"id":"AO-0000123-IN","remedy":"correct.certificate"},)"
                                            R"("differences":[{"field":"declared_carats","row":"60.00","ledger":")" +
                                            text_at(record, "carats") + R"("}]})"));
@@ -288,10 +288,10 @@ TEST_F(ConfidentialCompletion, ComparesARowsPriceOnlyForAReaderWhoCanOpenIt) {
   };
   for (const char* usd : {"7.00", "1000000.00"}) {
     const json::value blind = entry(usd, {});
-    EXPECT_EQ(blind.at("plan"), json::parse(R"({"step":"send","uncompared":["usd"]})"));
+    EXPECT_EQ(blind.at("plan"), json::parse(R"({"step":"send","class":"new","uncompared":["usd"]})"));
     EXPECT_FALSE(json::serialize(blind).contains("1000000"));
   }
-  EXPECT_EQ(entry("1000000.00", keyring_.opener()).at("plan"), json::parse(R"({"step":"send"})"));
+  EXPECT_EQ(entry("1000000.00", keyring_.opener()).at("plan"), json::parse(R"({"step":"send","class":"new"})"));
   const json::object refused = entry("7.00", keyring_.opener()).as_object();
   EXPECT_EQ(refused.at("plan").at("differences"),
             json::parse(R"([{"field":"declared_usd","row":"7.00","ledger":"1000000.00"}])"));

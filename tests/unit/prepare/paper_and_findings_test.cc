@@ -11,14 +11,14 @@
 
 #include "kimberlite/v1/stock.pb.h"
 #include "node/facts/concerns/assessor.h"
+#include "node/facts/state_view.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/facts/verdicts/printed_certificate.h"
 #include "node/guidance/actions.h"
-#include "node/facts/state_view.h"
 #include "node/prepare/on_ledger.h"
-#include "node/prepare/warnings/write_off_warnings.h"
 #include "node/prepare/seals.h"
 #include "node/prepare/warnings/warnings.h"
+#include "node/prepare/warnings/write_off_warnings.h"
 #include "proto/messages/event.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/rules_5/correction_events.h"
@@ -137,7 +137,8 @@ TEST(WriteOffWarnings, SayIfTheEarlierOnesAreUnreadable) {
   const facts::StateView empty([](std::string_view) { return std::nullopt; });
   v1::StockWriteOff entry;
   entry.set_write_off_day(20'000);
-  EXPECT_EQ(similar_write_off_warning(empty, {}, {"IN", TimeMs{}}, make_event(entry)).value().name, "write_off_unchecked");
+  EXPECT_EQ(similar_write_off_warning(empty, {}, {"IN", TimeMs{}}, make_event(entry)).value().name,
+            "write_off_unchecked");
 }
 
 TEST_P(PaperAndFindings, HeldGoodsAreMeasuredOnce) {

@@ -103,7 +103,8 @@ class ConfidentialImports : public ::testing::Test {
     auto journal = journal_name.empty() ? ImportJournal::open_read_only(path, file.digest, genesis_.chain_id).value()
                                         : ImportJournal::open(path, file.digest, genesis_.chain_id).value();
     const ReviewTexts reviews(imported_reviews_folder(folder_.path()), false);
-    EXPECT_TRUE(journal_name.empty() || carry_over_accepted(journal, file, "", genesis_.chain_id, genesis_.genesis->rules(), reviews));
+    EXPECT_TRUE(journal_name.empty() ||
+                carry_over_accepted(journal, file, "", genesis_.chain_id, genesis_.genesis->rules(), reviews));
     registers::assign_ids(file, "", kNewestRulesVersion, true);
     ImportOptions options;
     EXPECT_TRUE(generate_admission_keys(file, options, wallet_, true));
@@ -271,14 +272,24 @@ TEST_F(ConfidentialImports, RemembersAnExpectedRefusalThatItFoundItself) {
   EXPECT_EQ(ledger_.received.size(), 2U);
 }
 
-TEST_F(ConfidentialImports, ResumesWithTheSameEnvelopeAndItsSeed) {
+TEST_F(ConfidentialImports, SendsTheSameEnvelopeAgainIfTheLedgerLacksIt) {
+  const auto before = ledger_.state;
+  const std::string file = issue(amounts("20524.27"));
+  ASSERT_EQ(run_import(file, "a"), "1 accepted, 0 known");
+  ledger_.state = before;
+  EXPECT_EQ(run_import(file, "a"), "1 accepted, 0 known") << "the ledger overrules the journal";
+  EXPECT_EQ(ledger_.received.at(0), ledger_.received.at(1));
+}
+
+TEST_F(ConfidentialImports, ResumesWithTheSeedOfAnUnansweredEnvelope) {
   can_open_ = false;
   const std::string file = issue(amounts("20524.27")) + step("BW", "cert.ship") + step("IN", "receipt.confirm");
   ledger_.verdicts_left = 0;
   EXPECT_EQ(run_import(file, "a"), "UNAVAILABLE");
   ledger_.verdicts_left = 100;
-  EXPECT_EQ(run_import(file, "a"), "3 accepted, 0 known");
-  EXPECT_EQ(ledger_.received.at(0), ledger_.received.at(1));
+  // The ledger has the certificate, so it is neither sent again nor counted as new.
+  EXPECT_EQ(run_import(file, "a"), "3 accepted, 1 known");
+  EXPECT_EQ(ledger_.received.size(), ledger_.distinct_envelopes());
   EXPECT_EQ(dollars("BW-0000001", "IN"), "20524.27 20524.27");
   EXPECT_EQ(run_import(file, "a"), "3 accepted, 3 known");
   EXPECT_EQ(ledger_.distinct_envelopes(), 4U);

@@ -124,8 +124,8 @@ TEST_F(ImportAfterCorrection, ReportsTheCorrectedRowsOfARegister) {
   enter(with_cause("correct.certificate", kPaper, R"(,"usd":"170.00")"));
   for (const char* journal : {"", "register"}) EXPECT_THAT(repeat(sheet, "IN", journal), testing::HasSubstr("IN-C1"));
   enter(with_cause("correct.certificate", kPaper, R"(,"usd":"100.00")") + with_cause("correct.cancel", kPaper));
-  EXPECT_THAT(repeat(sheet), testing::HasSubstr("AO-0000001-IN had the same details and was voided"));
-  EXPECT_THAT(repeat(sheet, "IN", "register"), testing::HasSubstr("IN-C3"));
+  for (const char* journal : {"", "register"})
+    EXPECT_THAT(repeat(sheet, "IN", journal), testing::HasSubstr("AO-0000001-IN had the same details and was voided"));
 }
 
 TEST_F(ImportAfterCorrection, RepeatsNoCorrectionOfALicenceOrNote) {

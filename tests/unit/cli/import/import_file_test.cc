@@ -238,7 +238,8 @@ TEST_F(EarlierVersions, AcceptedEventsAreCarriedOver) {
   EXPECT_EQ(carry_over_accepted(journal, corrected, "", kChain, kFirstRulesVersion), CarriedOver{}) << "once";
 
   auto third = open("cccccccccccccccc");
-  EXPECT_EQ(carry_over_accepted(third, corrected, "", kChain, kFirstRulesVersion)->events, 2U) << "two journals record the same two events";
+  EXPECT_EQ(carry_over_accepted(third, corrected, "", kChain, kFirstRulesVersion)->events, 2U)
+      << "two journals record the same two events";
 }
 
 TEST_F(EarlierVersions, AreRecognizedByContentUnderAnotherName) {
@@ -249,7 +250,8 @@ TEST_F(EarlierVersions, AreRecognizedByContentUnderAnotherName) {
   std::string next_week = "event,actor,number,carats,usd,parcels\n";
   next_week += "receipt.supplement,EC,BW-0000801,20.00,200.00,1\nreceipt.supplement,EC,BW-0000803,1.00,10.00,1\n";
   auto other = open("cccccccccccccccc", "s.csv");
-  EXPECT_EQ(carry_over_accepted(other, *registers::read_import(next_week, {}), "", kChain, kFirstRulesVersion), CarriedOver{})
+  EXPECT_EQ(carry_over_accepted(other, *registers::read_import(next_week, {}), "", kChain, kFirstRulesVersion),
+            CarriedOver{})
       << "only one of the two lines matches the earlier file";
 }
 
@@ -258,7 +260,8 @@ TEST_F(EarlierVersions, IgnoresOtherPartiesAndNetworks) {
   std::string of_others(kSupplements);
   for (std::size_t at = 0; (at = of_others.find(",EC,", at)) != std::string::npos;) of_others.replace(at, 4, ",IN,");
   auto journal = open("cccccccccccccccc");
-  EXPECT_EQ(carry_over_accepted(journal, *registers::read_import(of_others, {}), "", kChain, kFirstRulesVersion), CarriedOver{});
+  EXPECT_EQ(carry_over_accepted(journal, *registers::read_import(of_others, {}), "", kChain, kFirstRulesVersion),
+            CarriedOver{});
   EXPECT_EQ(carry_over_accepted(journal, same, "", sha256("another chain"), kFirstRulesVersion), CarriedOver{});
 }
 

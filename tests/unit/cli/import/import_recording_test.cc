@@ -54,7 +54,7 @@ TEST_F(ImportOfRecordings, OrdersLinesThatNameOneRecordByNumberAndById) {
   EXPECT_EQ(certificates(), expected);
   EXPECT_EQ(run_import(lines), "4 accepted, 4 known, 0 recorded, 0 held");
   EXPECT_EQ(run_import("\n" + lines, "IN", "week"), "4 accepted, 4 known, 0 recorded, 0 held");
-  EXPECT_EQ(carried_over_, 4);
+  EXPECT_EQ(carried_over_, 2) << "the ledger answers for the record and the re-export";
   EXPECT_EQ(certificates(), expected);
 }
 
@@ -433,8 +433,13 @@ TEST_F(ImportOfRecordings, ComparesEmptiedCellsAndCancelledRowsWithAnIssuedCerti
                                     "ledger: IN-TRADER-01). Correct the row. If the certificate is wrong, void it"));
 
   const std::string cancelled = absl::StrReplaceAll(text, {{",no", ",yes"}});
-  ASSERT_EQ(run_import(cancelled, "BW"), "0 accepted, 0 known, 0 recorded, 0 held");
-  EXPECT_EQ(report_.to_json().at("doubts").at(0).at("doubt"), "cancelled_valid");
+  for (const ExitCode code : {ExitCode::kVerdictsDiffer, ExitCode::kOk}) {
+    run_import(cancelled, "BW");
+    EXPECT_EQ(report_.exit_code(), code);
+    EXPECT_EQ(report_.to_json().at("comparison").at("changed"), 1);
+    EXPECT_EQ(report_.to_json().at("doubts").at(0).at("doubt"), "cancelled_valid");
+    despite_ = {"withdrawn"};
+  }
   run_import(line_of("cert.void", "BW-0000001", R"(,"cause":"-")"), "BW");
   std::ostringstream review;
   print_signing_review(report_.review, review);

@@ -67,7 +67,8 @@ class ImportOfRecordings : public ::testing::Test {
     const auto path = ImportJournal::path_of(folder_.path() / "imports", journal_name, file.digest, genesis_.chain_id);
     auto journal = journal_name.empty() ? ImportJournal::open_read_only(path, file.digest, genesis_.chain_id).value()
                                         : ImportJournal::open(path, file.digest, genesis_.chain_id).value();
-    if (!journal_name.empty()) carried_over_ = carry_over_accepted(journal, file, party, genesis_.chain_id, reading_.rules_version)->events;
+    if (!journal_name.empty())
+      carried_over_ = carry_over_accepted(journal, file, party, genesis_.chain_id, reading_.rules_version)->events;
     report_ = import_lines({genesis_,
                             wallet_,
                             ledger_,
