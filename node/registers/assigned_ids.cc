@@ -2,9 +2,11 @@
 
 #include <google/protobuf/message.h>
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <string_view>
+#include <utility>
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
@@ -46,15 +48,18 @@ v1::Event with_id(const v1::Event& event, const std::string& id) {
   return make_event(*message);
 }
 
-/// The id does not depend on the remark, so that a reworded row is still the same write-off.
-void assign_write_off_id(ImportLine& line, const std::string& actor, std::map<Digest, std::uint64_t>& occurrences) {
+/// The id does not depend on the remark, so that a reworded row is still the same write-off. Returns the
+/// new id, or "" if the line gets none.
+std::string assign_write_off_id(ImportLine& line, const std::string& actor,
+                                std::map<Digest, std::uint64_t>& occurrences) {
   v1::StockWriteOff event;
-  if (!line.event->other().UnpackTo(&event) || !event.id().empty() || actor.empty()) return;
+  if (!line.event->other().UnpackTo(&event) || !event.id().empty() || actor.empty()) return {};
   if (event.write_off_day() == 0 && line.time) event.set_write_off_day(day_of(*line.time));
-  if (event.write_off_day() == 0)
-    return reject_line(line,
-                       {Reason::BAD_DATES, std::string(kWriteOffDateKey),
-                        "without a date or an id, a later import would write the goods off again", "Add the date."});
+  if (event.write_off_day() == 0) {
+    reject_line(line, {Reason::BAD_DATES, std::string(kWriteOffDateKey),
+                       "without a date or an id, a later import would write the goods off again", "Add the date."});
+    return {};
+  }
   const std::string party = actor.substr(0, actor.find('-'));
   const std::string reference = line.reference ? reference_digest(*line.reference) : "";
   v1::StockWriteOff content = event;
@@ -63,6 +68,7 @@ void assign_write_off_id(ImportLine& line, const std::string& actor, std::map<Di
   const Digest own = sha256(same.view(), std::to_string(++occurrences[same]));
   event.set_id(make_row_id(party, event.write_off_day(), to_upper_ascii(own.hex()), reference));
   *line.event = make_event(event);
+  return event.id();
 }
 
 }  // namespace
@@ -99,6 +105,11 @@ void assign_ids(ImportFile& file, const std::string& default_actor, std::uint32_
     marks.emplace(field->name(), ValueMark::kDerived);
     line.marks = std::make_shared<const ValueMarks>(std::move(marks));
   }
+  if (!file.reading) return;
+  // These rows count last, so that they never change the id of an equal row that is imported.
+  for (ImportLine& line : std::exchange(file.reading->withdrawn, {}))
+    std::ranges::lower_bound(file.reading->skipped, line.number, {}, &SkippedRow::line)->entry =
+        assign_write_off_id(line, default_actor, occurrences);
 }
 
 bool has_assigned_id(const v1::Event& event) {

@@ -18,7 +18,7 @@ v1::Event without_prices(const v1::Event& event);
 /// in one file get different ids. Skips events whose id field is newer than `rules_version`. `default_actor` is the
 /// party for lines without one. With `hides_prices`, the id does not depend on the price, which a reader of the log
 /// could otherwise find by trying all amounts. A write-off gets the id of proto/messages/row_id.h, or fails if it has
-/// no date.
+/// no date. A cancelled or hidden write-off gets its id in SkippedRow::entry.
 void assign_ids(ImportFile& file, const std::string& default_actor, std::uint32_t rules_version,
                 bool hides_prices = false);
 /// Returns whether the event's optional id was set by assign_ids.

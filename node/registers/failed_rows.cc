@@ -37,7 +37,8 @@ class FailedSheet {
         incomplete_(file.reading->incomplete) {
     for (const auto& [first, further] : file.reading->joined)
       for (const std::uint64_t line : further) first_lines_[line] = first;
-    for (const SkippedRow& row : file.reading->skipped) skipped_.insert(row.line);
+    for (const SkippedRow& row : file.reading->skipped)
+      if (!file.reading->is_issued(row)) skipped_.insert(row.line);
   }
 
   std::string write() {

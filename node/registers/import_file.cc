@@ -167,7 +167,8 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
     read_events(file, options.participants, false);
   }
   const auto is_data = [](const SkippedRow& row) {
-    return row.why == "cancelled" || row.why == kHiddenRows || row.why == "information";
+    return row.why == "cancelled" || row.why == kHiddenRows || row.why == "information" || row.why == "no_receipt" ||
+           row.why == "no_shipment";
   };
   const bool may_be_empty =
       file.reading && (file.reading->has_blocking_questions() || std::ranges::any_of(file.reading->skipped, is_data));

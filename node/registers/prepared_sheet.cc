@@ -23,29 +23,6 @@
 namespace kimberlite::registers {
 namespace {
 
-/// Sets `reading.layout`, and loads its saved maps. Content to the right of the header does not change the layout.
-Result<SavedMaps> load_layout(const Table& table, const ReadingOptions& options, SheetReading& reading) {
-  std::vector<std::string> labels = column_labels(table.names);
-  const auto width = [](const Row& row) { return row.cells.size(); };
-  labels.resize(std::min(labels.size(), width(std::ranges::max(table.header, {}, width))));
-  reading.event_of_layout = options.event;
-  reading.layout = layout_id(labels, options.event);
-  if (!options.saved) return SavedMaps();
-  TRY_ASSIGN(SavedMaps saved, options.saved(reading.layout));
-  if (!saved.own) saved.own = map_of_same_headings(saved.others, labels, options.event);
-  return saved;
-}
-
-/// Joins a header of several rows, unless the user has already imported this sheet by its main row of headings.
-Result<SavedMaps> settle_header(Table& table, const ReadingOptions& options, SheetReading& reading) {
-  TRY_ASSIGN(auto saved, load_layout(table, options, reading));
-  const std::vector<std::string> labels = column_labels(table.names);
-  const auto is_here = [&](const auto& column) { return std::ranges::count(labels, column.first) > 0; };
-  if (saved.own && !saved.own->event.empty() && std::ranges::all_of(saved.own->columns, is_here)) return saved;
-  join_heading_rows(table);
-  return table.header.size() == 1 ? saved : load_layout(table, options, reading);
-}
-
 SheetKind kind_of_sheet(const Table& table, const std::string& event, bool is_new_layout) {
   if (has_event_column(table.names)) return SheetKind::kEvents;
   if (event.empty() ? is_new_layout && lists_write_offs(table) : event == kWriteOffEvent) return SheetKind::kWriteOffs;
@@ -97,6 +74,41 @@ Result<RegisterMap> map_columns(Table& table, const RegisterMap& answers, const 
   return known;
 }
 
+/// Returns the event that the table would have in a new layout, or "".
+std::string event_of_columns(Table table, const ReadingOptions& options) {
+  SheetReading trial{.kind = kind_of_sheet(table, {}, true), .rules_version = options.rules_version};
+  if (trial.kind == SheetKind::kStatistics && !has_flows_in_columns(table, {})) add_flow_column(table);
+  return map_columns(table, {}, options, trial) ? trial.map.event : std::string();
+}
+
+/// Sets `reading.layout`, and loads its saved maps. Content to the right of the header does not change the layout.
+Result<SavedMaps> load_layout(const Table& table, const ReadingOptions& options, SheetReading& reading) {
+  std::vector<std::string> labels = column_labels(table.names);
+  const auto width = [](const Row& row) { return row.cells.size(); };
+  labels.resize(std::min(labels.size(), width(std::ranges::max(table.header, {}, width))));
+  reading.event_of_layout = options.event;
+  reading.layout = layout_id(labels, options.event);
+  if (!options.saved) return SavedMaps();
+  TRY_ASSIGN(SavedMaps saved, options.saved(reading.layout));
+  if (saved.own) return saved;
+  const std::vector<RegisterMap> moved = maps_of_same_headings(saved.others, labels);
+  if (moved.empty()) return saved;
+  // Another layout lends its answers, but never its event, which the user may have chosen for one import only.
+  const std::string event = options.event.empty() ? event_of_columns(table, options) : options.event;
+  if (const auto same = std::ranges::find(moved, event, &RegisterMap::event); same != moved.end()) saved.own = *same;
+  return saved;
+}
+
+/// Joins a header of several rows, unless the user has already imported this sheet by its main row of headings.
+Result<SavedMaps> settle_header(Table& table, const ReadingOptions& options, SheetReading& reading) {
+  TRY_ASSIGN(auto saved, load_layout(table, options, reading));
+  const std::vector<std::string> labels = column_labels(table.names);
+  const auto is_here = [&](const auto& column) { return std::ranges::count(labels, column.first) > 0; };
+  if (saved.own && !saved.own->event.empty() && std::ranges::all_of(saved.own->columns, is_here)) return saved;
+  join_heading_rows(table);
+  return table.header.size() == 1 ? saved : load_layout(table, options, reading);
+}
+
 /// Refuses a table that only resembles a register or statistics, because no answer would make it one.
 Result<void> check_is_about_diamonds(const Table& table, const SheetReading& reading) {
   // With fewer questions, the user can still assign the columns in little time.
@@ -129,8 +141,7 @@ void add_examples(const Table& table, SheetReading& reading) {
 
 Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions options) {
   TRY_ASSIGN(Table table, read_table(bytes, options.source));
-  SheetReading reading;
-  reading.rules_version = options.rules_version;
+  SheetReading reading{.rules_version = options.rules_version, .despite = options.despite};
   TRY_ASSIGN(SavedMaps saved, settle_header(table, options, reading));
   const std::string opposite =
       opposite_event(table, saved.own.value_or(RegisterMap()), options.participants, options.party);
@@ -151,10 +162,7 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
       kind_of_sheet(table, options.event.empty() && is_saved_register ? saved.own->event : options.event, !saved.own);
   const bool has_fixed_format =
       reading.kind == SheetKind::kEvents || (reading.kind == SheetKind::kStatistics && has_fixed_headings(table));
-  if (has_fixed_format) {
-    answers.notes.emplace(kEveryName, kIgnore);
-    answers.sheets.emplace(kEveryName, kIgnore);
-  }
+  if (has_fixed_format) answers.notes.emplace(kEveryName, kIgnore);
   review_other_sheets(table, !options.source.sheet.empty(), answers, reading);
   if (reading.kind == SheetKind::kStatistics && !has_flows_in_columns(table, answers)) add_flow_column(table);
   SideText side_text(answers, reading);

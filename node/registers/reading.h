@@ -13,6 +13,8 @@
 #include <vector>
 
 #include "node/registers/company_details.h"
+#include "node/registers/import_line.h"
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/question.h"
 
@@ -37,6 +39,7 @@ enum class SheetKind {
 /// - "total", "heading" (repeated headings or column numbers) or "note".
 /// - "number": the row has a certificate number and no other data.
 /// - "no_receipt" or "no_shipment": the row has no date of receipt or shipment, which means that there was none yet.
+///   In a register of exports, such a row still issues its certificate.
 /// - "no_write_off": the user chose to skip the row's reason, such as a domestic sale.
 /// - "section": the row is below a heading or note whose rows the user chose to skip.
 /// - "no_figures", "other_event" or "other_party": a row of statistics that is empty, belongs to the event that the
@@ -68,6 +71,7 @@ struct Totals {
 struct SheetReading {
   SheetKind kind{};
   std::uint32_t rules_version{};  ///< from ReadingOptions
+  std::set<std::string> despite;  ///< from ReadingOptions
   std::string layout;             ///< identifies the sheet's column headings; see layout_id()
   std::string event_of_layout;    ///< the event that is part of `layout`; usually empty
   RegisterMap map;
@@ -77,6 +81,10 @@ struct SheetReading {
   std::vector<std::string> examples;  ///< a sample cell for each column of `map`
   std::vector<Question> questions;
   std::vector<SkippedRow> skipped;
+  /// The cancelled and hidden write-offs, until assign_ids() has put their ids into `skipped`.
+  std::vector<ImportLine> withdrawn;
+  /// By line: the label and the text of each ignored cell that has a word such as "detained".
+  std::multimap<std::uint64_t, std::pair<std::string, std::string>> alarming_remarks;
   /// For each event that several rows make up: the line number of its first row, and those of its other rows.
   std::map<std::uint64_t, std::vector<std::uint64_t>> joined;
   std::set<std::uint64_t> incomplete;  ///< first lines of the certificates that failed because a row may be missing
@@ -88,7 +96,14 @@ struct SheetReading {
 
   /// Adds a question, unless it is already open or `limit` questions of its kind are.
   void ask(Question question, std::size_t limit = kQuestionsMax);
-  void skip(std::uint64_t line, std::string_view why) { skipped.push_back({line, why}); }
+  void skip(std::uint64_t line, std::string_view why, std::string entry = {}) {
+    skipped.push_back({line, why, std::move(entry)});
+  }
+  [[nodiscard]] bool is_despite(std::string_view value) const { return despite.contains(std::string(value)); }
+  /// Returns true if the row issues its certificate, and only its shipment is skipped.
+  [[nodiscard]] bool is_issued(const SkippedRow& row) const {
+    return row.why == "no_shipment" && map.event == kIssueEvent;
+  }
   /// Returns the key of the column with this label, also in an event sheet, whose map lists only the other columns.
   [[nodiscard]] std::string key_of_column(const std::string& label) const;
   /// Returns true if the user must answer a question before anything may be signed.

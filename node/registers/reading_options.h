@@ -20,8 +20,9 @@ enum class ImportFormat { kNdjson, kSheet };
 /// The names of an office's companies, by pseudonym.
 using CompanyNames = std::map<std::string, std::string>;
 
-/// The values of ReadingOptions::despite. With the first, a column of dates that is empty in every row stands for
-/// today. With the second, a column that the user has dismissed is not searched for words such as "detained".
+/// The values of ReadingOptions::despite. With the first, an empty date is asked about only in a register that has
+/// other dates in that column, and no answer yet. With the second, a word such as "detained" in ignored content is not
+/// asked about.
 inline constexpr std::string_view kEmptyDate = "empty_date";
 inline constexpr std::string_view kAlarmingRemark = "alarming_remark";
 

@@ -23,8 +23,17 @@ using registers::SheetKind;
 constexpr std::size_t kRowsShown = 5;
 constexpr std::size_t kJoinedShown = 100;
 
+std::string listed_lines(std::span<const std::uint64_t> lines) {
+  return " (line " + absl::StrJoin(lines.first(std::min(lines.size(), kRowsShown)), ", ") +
+         (lines.size() > kRowsShown ? ", ...)" : ")");
+}
+
+bool issues_and_ships(const registers::SheetReading& reading) {
+  return reading.map.event == registers::kIssueEvent && reading.map.supplies(registers::kShipDateKey);
+}
+
 /// Prints the skipped rows grouped by reason, such as "2 cancelled (line 5, 9)".
-void print_left_out(const std::vector<registers::SkippedRow>& left_out, std::ostream& out) {
+void print_left_out(const registers::SheetReading& reading, std::ostream& out) {
   const std::map<std::string_view, std::string_view> words{{"cancelled", "cancelled"},
                                                            {"total", "with totals"},
                                                            {"hidden", "hidden"},
@@ -40,13 +49,14 @@ void print_left_out(const std::vector<registers::SkippedRow>& left_out, std::ost
                                                            {"note", "with notes"},
                                                            {"number", "with only a certificate number"}};
   std::map<std::string_view, std::vector<std::uint64_t>> lines;
-  for (const auto& row : left_out) lines[row.why].push_back(row.line);
+  std::vector<std::uint64_t> issued;
+  for (const auto& row : reading.skipped) (reading.is_issued(row) ? issued : lines[row.why]).push_back(row.line);
+  if (!issued.empty())
+    out << "Issued, not shipped yet: " << format_count(issued.size()) << listed_lines(issued) << '\n';
   std::vector<std::string> groups;
-  for (const auto& [why, these] : lines) {
-    const std::span shown(these.data(), std::min(these.size(), kRowsShown));
-    groups.push_back(format_count(these.size()) + " " + std::string(words.at(why)) + " (line " +
-                     absl::StrJoin(shown, ", ") + (these.size() > kRowsShown ? ", ...)" : ")"));
-  }
+  groups.reserve(lines.size());
+  for (const auto& [why, these] : lines)
+    groups.push_back(format_count(these.size()) + " " + std::string(words.at(why)) + listed_lines(these));
   if (!groups.empty()) out << "Skipped rows: " << absl::StrJoin(groups, "; ") << '\n';
 }
 
@@ -115,6 +125,7 @@ void print_columns(const registers::SheetReading& reading, std::ostream& out) {
     out << "Each row of this register becomes one " << reading.map.event << " event.";
   if (registers::records_printed_certificates(reading.map.event, reading.rules_version))
     out << " If the exporter does not use\nthis ledger, the row first records the printed certificate (cert.record).";
+  if (issues_and_ships(reading)) out << " If it has a date of shipment, a\ncert.ship event follows.";
   out << " The columns are read as follows:\n";
   Table table({"column", "field", "example"});
   for (std::size_t at = 0; at < reading.map.columns.size(); ++at) {
@@ -128,9 +139,11 @@ void print_columns(const registers::SheetReading& reading, std::ostream& out) {
 }
 
 void print_summary(const registers::SheetReading& reading, std::ostream& out) {
+  out << "Event: " << (reading.kind == SheetKind::kEvents ? "named in each row" : reading.map.event)
+      << (issues_and_ships(reading) ? ", then cert.ship if the row has a date of shipment\n" : "\n");
   if (reading.kind != SheetKind::kEvents) print_totals(reading, out);
   print_joined(reading, out);
-  print_left_out(reading.skipped, out);
+  print_left_out(reading, out);
   print_ignored(reading, out);
 }
 

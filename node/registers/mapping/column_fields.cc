@@ -53,6 +53,17 @@ bool is_printed_key(std::string_view event, std::string_view key) {
   return std::ranges::count(printed_keys(event), is_goods_key(key) ? "hs" : key) > 0;
 }
 
+bool is_shipment_key(std::string_view event, std::string_view key) {
+  return event == kIssueEvent && (key == kShipDateKey || key == kSealsKey);
+}
+
+bool defaults_to_today(const EventKind& event, std::string_view key) {
+  // A correction states only what changes.
+  const auto* field = event.name.starts_with("correct.") ? nullptr : field_named(*event.type, key);
+  return field != nullptr && (key == kShipDateKey || key == kReceiptDateKey ||
+                              field_option(*field).default_() == v1::FieldOption::OFFICE_DAY);
+}
+
 std::vector<std::string> extra_keys(const EventKind& event) {
   std::vector<std::string> keys;
   if (column_field(event, kSourcesKey) != nullptr) keys.emplace_back(kDrawnKey);
@@ -89,6 +100,7 @@ bool is_repeatable_key(std::string_view key) {
 }
 
 const google::protobuf::FieldDescriptor* column_field(const EventKind& event, std::string_view key) {
+  if (is_shipment_key(event.name, key)) return own_field(*event_kind_named(kShipEvent), key);
   if (key == kDrawnKey) return field_named(*v1::Source::descriptor(), "carats");
   if (is_goods_key(key)) return field_named(*v1::HsLine::descriptor(), key.substr(0, key.find('_')));
   if (!is_printed_key(event.name, key)) return own_field(event, key);

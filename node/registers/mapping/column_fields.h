@@ -1,8 +1,9 @@
 // Relates the keys of a register's columns to event fields. Thread-safe: pure.
 //
-// A key is usually the JSON name of a field of the register's event. There are three other kinds:
+// A key is usually the JSON name of a field of the register's event. There are four other kinds:
 // - Printed keys hold what an existing certificate states, and are compared with the ledger. In a register of imports
 //   (receipt.confirm), they also supply a cert.record if the exporter does not use the ledger.
+// - Shipment keys hold the date and the seals of the cert.ship that follows a cert.issue.
 // - Part keys hold one amount of a list's entry: the carats drawn from a source, or the figures of one HS code.
 // - Company keys hold names and addresses, which stay at the office.
 #pragma once
@@ -22,11 +23,14 @@ inline constexpr std::string_view kReceiptEvent = "receipt.confirm";
 inline constexpr std::string_view kRecordEvent = "cert.record";
 inline constexpr std::string_view kPaperReceiptEvent = "receipt.record";
 inline constexpr std::string_view kIssueEvent = "cert.issue";
+inline constexpr std::string_view kShipEvent = "cert.ship";
 
 /// The key of the column of origins, whether the event takes one origin or a list.
 inline constexpr std::string_view kOriginKey = "origin";
 inline constexpr std::string_view kIssueDateKey = "issue_date";
 inline constexpr std::string_view kReceiptDateKey = "receipt_date";
+inline constexpr std::string_view kShipDateKey = "ship_date";
+inline constexpr std::string_view kSealsKey = "seals";
 inline constexpr std::string_view kSourcesKey = "sources";
 inline constexpr std::string_view kDrawnKey = "source_carats";
 /// Precedes the key of a received figure to form the key of the printed figure.
@@ -40,6 +44,10 @@ bool records_printed_certificates(std::string_view event, std::uint32_t rules_ve
 const std::vector<std::string>& printed_keys(std::string_view event);
 /// Returns true for a printed key, and for the part keys of printed goods.
 bool is_printed_key(std::string_view event, std::string_view key);
+
+bool is_shipment_key(std::string_view event, std::string_view key);
+/// Returns true if `key` is a date of the event that becomes today's if it is left out.
+bool defaults_to_today(const EventKind& event, std::string_view key);
 
 /// Returns the part keys and the company keys of a register of this event.
 std::vector<std::string> extra_keys(const EventKind& event);

@@ -12,6 +12,8 @@
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/compound_headings.h"
 #include "node/registers/mapping/headings.h"
+#include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/origin_cells.h"
 #include "node/registers/stock/allocated_rows.h"
 #include "proto/base/digits.h"
 #include "proto/base/formats.h"
@@ -26,7 +28,7 @@ namespace {
 using google::protobuf::FieldDescriptor;
 
 /// The events other than kIssueEvent that a register can hold, the most likely first.
-constexpr std::array<std::string_view, 3> kOtherEvents{kPaperReceiptEvent, kReceiptEvent, "cert.ship"};
+constexpr std::array<std::string_view, 3> kOtherEvents{kPaperReceiptEvent, kReceiptEvent, kShipEvent};
 /// The headings of the register template that offices can download. All of them are recognized on import.
 constexpr std::array<std::string_view, 14> kTemplate{"Certificate number",
                                                      "Date of issue",
@@ -49,6 +51,12 @@ std::vector<const FieldDescriptor*> fields_of_event(const EventKind& event, std:
   for (const std::string& key : column_keys(event.name, rules_version))
     if (is_value_key(key) && !is_part_key(key) && !is_company_key(key)) fields.push_back(column_field(event, key));
   return fields;
+}
+
+/// Returns true if the answer to one of the questions may assign a column to this key.
+bool is_offered(const std::vector<Question>& questions, std::string_view key) {
+  return std::ranges::any_of(questions,
+                             [&](const Question& question) { return std::ranges::count(question.choices, key) > 0; });
 }
 
 struct MapProposal {
@@ -83,10 +91,16 @@ class Proposer {
         extra_keys_(extra_keys(event)),
         unassigned_(fields_of_event(event, rules_version)) {
     const std::vector<std::string> labels = column_labels(table.names);
+    // Without a date of issue beside it, "Date of export" may be that date.
+    const bool dates_own_event = event.name != kIssueEvent || known_.has_key(kIssueDateKey) ||
+                                 std::ranges::any_of(table.names, [](const std::string& name) {
+                                   return column_key(name) == kIssueDateKey ||
+                                          std::ranges::count(meaning_of_heading(name).keys, kIssueDateKey) > 0;
+                                 });
     for (std::size_t at = 0; at < labels.size(); ++at) {
       columns_.push_back({labels[at], meaning_of_heading(table.names[at]), column_key(table.names[at]),
                           ColumnCells(table.rows, at, hints.participants), "", false});
-      if (std::string key = local_date_key_of(table.names[at]); field_named(key) != nullptr)
+      if (std::string key = local_date_key_of(table.names[at]); dates_own_event && field_named(key) != nullptr)
         columns_.back().meaning = {{std::move(key)}, false, {}};
       // A bare "Allocated" more likely refers to an officer or a blank form.
       if (columns_.back().own_key == kAllocatedKey) columns_.back().own_key.clear();
@@ -115,6 +129,7 @@ class Proposer {
     assign_by_cells();
     ask_about_units();
     ask_about_rest();
+    drop_seals_without_shipment();
     return result();
   }
 
@@ -186,7 +201,7 @@ class Proposer {
   /// Returns true if the event has the field only under a newer rules version. The user's choice of such a field
   /// stands, because the network's version is unknown while its nodes are offline.
   [[nodiscard]] bool needs_newer_rules(std::string_view key) const {
-    const FieldDescriptor* field = column_field(event_, key);
+    const FieldDescriptor* field = column_field(event_, is_shipment_key(event_.name, key) ? kShipDateKey : key);
     return field != nullptr && !can_be_column(*field, rules_version_);
   }
 
@@ -196,11 +211,12 @@ class Proposer {
     std::set<std::string> notices;
     for (const ProposedColumn& column : columns_) {
       const std::string key = local_date_key_of(column.label);
-      if (!known_.is_dismissed(column.label) || field_named(key) == nullptr) continue;
-      notices.insert(absl::StrCat("The column \"", excerpt_of(column.label),
-                                  "\" is ignored, so statistics use the day of the import. To use its dates, assign it "
-                                  "to the field \"",
-                                  key, "\"."));
+      const bool is_ignored = known_.is_dismissed(column.label) || answer_in(known_.ignored, column.label) == kAnyText;
+      if (!is_ignored || field_named(key) == nullptr) continue;
+      notices.insert(absl::StrCat(
+          "The column \"", excerpt_of(column.label), "\" is ignored, so ",
+          event_.name == kIssueEvent ? "this import records no shipments" : "statistics use the day of the import",
+          ". To use its dates, assign it to the field \"", key, "\"."));
     }
     return notices;
   }
@@ -404,10 +420,22 @@ class Proposer {
                 ", but its heading names no field. Which field is it, if any?",
             std::move(choices));
       };
-      ask_which("unread_days", "dates", wanted(column, is_day));
+      std::vector<std::string> dates = wanted(column, is_day);
+      if (std::string own = local_date_key_of(column.label); field_named(own) != nullptr)
+        dates.push_back(std::move(own));
+      ask_which("unread_days", "dates", std::move(dates));
       ask_which("unread_amounts", "amounts", wanted(column, is_amount));
       ask_which("unread_countries", "countries", wanted(column, is_country));
     }
+  }
+
+  /// A certificate has no seals until it is shipped, so without a date of shipment nothing would be read from them.
+  void drop_seals_without_shipment() {
+    if (event_.name != kIssueEvent || known_.defaults.contains(kShipDateKey) || is_offered(questions_, kShipDateKey) ||
+        std::ranges::count(columns_, kShipDateKey, &ProposedColumn::key) > 0)
+      return;
+    for (ProposedColumn& column : columns_)
+      if (column.key == kSealsKey) column.key.clear();
   }
 
   MapProposal result() {
@@ -421,7 +449,6 @@ class Proposer {
     for (std::size_t at = 0; at < columns_.size(); ++at)
       if (has_place_in_map(table_, at)) map.columns.emplace_back(columns_[at].label, columns_[at].key);
     std::erase_if(map.defaults, [&](const auto& one) { return !has_field(one.first); });
-    if (has_field("basis") && !map.defaults.contains("basis")) map.defaults["basis"] = "production";
     return proposal;
   }
 
@@ -442,7 +469,8 @@ class Proposer {
 /// Returns the number of columns that supply the map's own event. Printed keys fit any list of certificates.
 std::size_t columns_read(const RegisterMap& map) {
   return static_cast<std::size_t>(std::ranges::count_if(map.columns, [&](const auto& column) {
-    return is_value_key(column.second) && !is_company_key(column.second) && !is_printed_key(map.event, column.second);
+    return is_value_key(column.second) && !is_company_key(column.second) && !is_printed_key(map.event, column.second) &&
+           !is_shipment_key(map.event, column.second);
   }));
 }
 
@@ -459,6 +487,47 @@ std::string first_exporter(const Table& table, const RegisterMap& map, const Par
   return country_of(example.substr(0, 2), participants).value_or(Country()).code;
 }
 
+/// Returns false if a row without sources names only other origins than `exporter`, or if all origins are mixed or
+/// unknown.
+bool lists_own_production(const Table& table, const RegisterMap& map, const std::string& exporter,
+                          const ParticipantNames& participants) {
+  const std::vector<std::string> labels = column_labels(table.names);
+  const std::size_t number = map.find(labels, kNumberKey);
+  const std::size_t origin = map.find(labels, kOriginKey);
+  const std::size_t sources = map.find(labels, kSourcesKey);
+  std::set<std::string> texts;
+  for (const Row& row : table.rows)
+    if (!cell_text(row, number).empty() && cell_text(row, sources).size() <= 1) texts.insert(cell_text(row, origin));
+  bool has_own = false;
+  bool has_mixed = false;
+  for (const std::string& text : texts) {
+    const OriginCell cell = parse_origin_cell(text, participants, map.values);
+    if (!cell.codes.empty() && !cell.codes.contains(exporter)) return false;
+    has_own = has_own || !cell.codes.empty();
+    has_mixed = has_mixed || cell.is_mixed || cell.has_unknown;
+  }
+  return has_own || !has_mixed;
+}
+
+/// Makes production the default basis, or asks for the basis if nothing states it and the origins contradict that.
+void settle_basis(const Table& table, const std::string& exporter, const ParticipantNames& participants,
+                  SheetReading& reading) {
+  RegisterMap& map = reading.map;
+  if (column_field(*event_kind_named(map.event), "basis") == nullptr) return;
+  if (map.supplies("basis") || exporter.empty() || lists_own_production(table, map, exporter, participants)) {
+    map.defaults.emplace("basis", "production");
+    return;
+  }
+  reading.ask({"default",
+               "basis",
+               "missing_field",
+               {{"field", "basis"}},
+               "Some origins are not the exporter's own. Are the rows that name no sources re-exports, or its own "
+               "production? If they differ, add a column \"Basis\".",
+               {"reexport", "production"},
+               true});
+}
+
 /// Asks for the value of each required field that has no default, and that no column supplies or may yet supply.
 void ask_about_missing_fields(SheetReading& reading) {
   const EventKind& event = *event_kind_named(reading.map.event);
@@ -466,9 +535,8 @@ void ask_about_missing_fields(SheetReading& reading) {
     const FieldDescriptor& field = *field_named(*event.type, key);
     if (key == "seals_intact" && can_be_column(*field_named(*event.type, "seals_unreported"), reading.rules_version))
       continue;
-    const bool is_offered = std::ranges::any_of(
-        reading.questions, [&](const Question& question) { return std::ranges::count(question.choices, key) > 0; });
-    if (is_offered || field_option(field).optional() || !describe_default(field).empty()) continue;
+    if (is_offered(reading.questions, key) || field_option(field).optional() || !describe_default(field).empty())
+      continue;
     reading.ask({"default",
                  key,
                  "missing_field",
@@ -500,13 +568,11 @@ Result<void> propose_register_map(const Table& table, const MappingHints& hints,
       // A list with the date of a later step describes existing certificates, if it lacks what issuing them needs.
       const bool is_later_step = best.map.event == kIssueEvent && !best.map.supplies("hs") &&
                                  !best.map.supplies("parcels") &&
-                                 (event == kPaperReceiptEvent || next.map.has_key("ship_date"));
+                                 (event == kPaperReceiptEvent || next.map.has_key(kShipDateKey));
       if (is_later_step || columns_read(next.map) > columns_read(best.map)) best = std::move(next);
     }
   }
-  const bool asked = std::ranges::any_of(
-      best.questions, [](const Question& question) { return std::ranges::count(question.choices, kNumberKey) > 0; });
-  if (!has_numbers(table, best.map) && !asked) {
+  if (!has_numbers(table, best.map) && !is_offered(best.questions, kNumberKey)) {
     return fail(Reason::BAD_REQUEST, "header",
                 "the sheet has neither an \"event\" column nor a column of certificate numbers, such as BW-0002601, "
                 "and it has no column of periods, as statistics do",
@@ -516,6 +582,7 @@ Result<void> propose_register_map(const Table& table, const MappingHints& hints,
   reading.map = std::move(best.map);
   reading.notices.merge(best.notices);
   for (Question& question : best.questions) reading.ask(std::move(question));
+  settle_basis(table, exporter, hints.participants, reading);
   ask_about_missing_fields(reading);
   return {};
 }

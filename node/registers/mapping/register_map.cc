@@ -1,6 +1,7 @@
 #include "node/registers/mapping/register_map.h"
 
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
 #include <toml++/toml.h>
 
 #include <algorithm>
@@ -58,11 +59,11 @@ const std::vector<AnswerPart>& answer_parts() {
       {"empty",
        &RegisterMap::empty,
        R"(The meaning of empty cells in a column: "above" (repeat the cell above) or "none" (no value).)",
-       {"above", kNoValue, kReject, kAsDeclared, kSkip}},
+       {"above", kNoValue, kReject, kAsDeclared, kSkip, kToday}},
       {"totals", &RegisterMap::totals, "Totals that may differ from the sum of their rows.", {}},
       {"ignored",
        &RegisterMap::ignored,
-       "Why these columns are ignored. If that changes, the import asks. Delete a line to always ignore its column.",
+       "Why these columns are ignored. If that changes, the import asks. Delete a line to allow any harmless text.",
        {}},
       {"rounding",
        &RegisterMap::rounding,
@@ -73,13 +74,16 @@ const std::vector<AnswerPart>& answer_parts() {
        "Whether the spreadsheet swapped day and month. Each answer applies only to one file's dates.",
        {"swapped", "correct"}},
       {"prefix", &RegisterMap::prefix, R"(The prefix of certificate numbers that lack one, such as "BW".)", {}},
-      {"status", &RegisterMap::status, "Whether rows with a status are skipped or imported.", {kSkip, kImport}},
+      {"status",
+       &RegisterMap::status,
+       "Whether rows with a status or a remark are skipped or imported.",
+       {kSkip, kImport}},
       {"rows", &RegisterMap::rows, "How to treat unusual rows.", {kSkip, kImport, kJoin, kReject, "zero", kAllocate}},
       {"notes",
        &RegisterMap::notes,
        R"(Titles and notes. "*" = "ignore" ignores all that mention neither a unit nor a cancellation.)",
        {kIgnore, kSkipBelow, kJoin}},
-      {"sheets", &RegisterMap::sheets, R"(Other sheets that are not imported. "*" stands for all.)", {kIgnore}},
+      {"sheets", &RegisterMap::sheets, "Other sheets that are not imported.", {kIgnore}},
   };
   return kParts;
 }
@@ -98,11 +102,16 @@ constexpr std::array<std::string_view, kPartsAlwaysWritten> kDigestComments{
     R"(How a column writes what may mean two things: "1234.56" or "1234,56", "31/12/2026" or "12/31/2026".)",
     R"(What empty cells of a column mean: "above" (as the row above) or "none".)"};
 
-/// Quotes text as a single-line TOML string, which is also valid as a key.
+/// Quotes text as a single-line TOML string, which is also valid as a key. Letters of all scripts stay readable.
 std::string quoted(std::string_view text) {
-  const toml::value<std::string> value{std::string(text)};
+  return '"' + printable(absl::StrReplaceAll(std::string(text), {{"\\", "\\\\"}, {"\"", "\\\""}, {"\n", "\\n"}})) + '"';
+}
+
+/// Formats an assignment as the digest of a journal has it, in ASCII.
+std::string hashed_assignment(const std::string& name, const std::string& value) {
   std::ostringstream out;
-  out << toml::toml_formatter(value, toml::format_flags::none);
+  out << toml::toml_formatter(toml::value(name), toml::format_flags::none) << " = "
+      << toml::toml_formatter(toml::value(value), toml::format_flags::none) << '\n';
   return out.str();
 }
 
@@ -181,7 +190,6 @@ void upgrade_from_version_1(RegisterMap& map) {
   for (const auto& [name, key] : map.columns)
     if (key.empty()) map.ignored.emplace(name, kAnyText);
   map.notes.emplace(kEveryName, kIgnore);
-  map.sheets.emplace(kEveryName, kIgnore);
   map.rows.emplace(kRowsWithoutNumber, kJoin);
 }
 
@@ -215,6 +223,8 @@ std::vector<std::string> column_keys(std::string_view event, std::uint32_t rules
           can_be_column(*kind.type->field(index), rules_version))
         keys.push_back(std::move(key));
     }
+    if (event == kIssueEvent && has_feature(rules_version, RulesFeature::kShipAndReceiptDays))
+      keys.insert(keys.end(), {std::string(kShipDateKey), std::string(kSealsKey)});
     for (const auto& more : {printed_keys(event), extra_keys(kind)}) keys.insert(keys.end(), more.begin(), more.end());
   }
   keys.emplace_back(kCancelledKey);
@@ -273,23 +283,24 @@ std::string format_register_map(const RegisterMap& map, std::span<const Question
        << kMapVersion << "\n\n# The event that each row becomes. "
        << (map.event.empty() ? "It is empty, because each row names its own event."
                              : "Run `kimberlite help " + map.event + "` to see its fields.")
-       << "\nevent = " << quoted(map.event)
+       << "\nevent = " << quoted(std::string_view(map.event))
        << "\n\n# Each line maps a column heading to a field of the event. Replace every \"?\" with your answer.\n"
           "# Use \"\" to ignore a column, \"cancelled\" if it marks cancelled rows, and \"unit\" if it names the\n"
           "# currency or unit of each row.\n[columns]\n";
-  for (const auto& [name, key] : map.columns) {
+  const auto write = [&](std::string_view part, const std::string& name, const std::string& value) {
     const auto asked = std::ranges::find_if(
-        questions, [&](const Question& question) { return question.part == "columns" && question.name == name; });
-    text << assignment(name, key) << (asked == questions.end() ? "" : question_comment(*asked)) << '\n';
-  }
+        questions, [&](const Question& question) { return question.part == part && question.name == name; });
+    text << assignment(name, value) << (asked == questions.end() ? "" : question_comment(*asked)) << '\n';
+  };
+  for (const auto& [name, key] : map.columns) write("columns", name, key);
   for (std::size_t at = 0; at < answer_parts().size(); ++at) {
     const AnswerPart& part = answer_parts()[at];
     const bool is_asked = std::ranges::find(questions, part.name, &Question::part) != questions.end();
     if (at >= kPartsAlwaysWritten && (map.*part.answers).empty() && !is_asked) continue;
     text << "\n# " << part.comment << "\n[" << part.name << "]\n";
-    for (const auto& [name, value] : map.*part.answers) text << assignment(name, value) << '\n';
+    for (const auto& [name, value] : map.*part.answers) write(part.name, name, value);
     for (const Question& question : questions) {
-      if (question.part != part.name) continue;
+      if (question.part != part.name || (map.*part.answers).contains(question.name)) continue;
       text << "# "
            << assignment(question.name,
                          question.choices.empty() ? question.suggested.value_or("") : question.choices.front())
@@ -302,9 +313,9 @@ std::string format_register_map(const RegisterMap& map, std::span<const Question
 
 std::string register_map_digest_input(const RegisterMap& map) {
   std::ostringstream text;
-  text << kDigestHeader << map.event << "` tells its fields.\nevent = " << quoted(map.event) << "\n\n# "
-       << kDigestColumns << "\n[columns]\n";
-  for (const auto& [name, key] : map.columns) text << assignment(name, key) << '\n';
+  text << kDigestHeader << map.event << "` tells its fields.\nevent = " << quoted(std::string_view(map.event))
+       << "\n\n# " << kDigestColumns << "\n[columns]\n";
+  for (const auto& [name, key] : map.columns) text << hashed_assignment(name, key);
   for (std::size_t at = 0; at < answer_parts().size(); ++at) {
     const AnswerPart& part = answer_parts()[at];
     std::string lines;
@@ -312,7 +323,7 @@ std::string register_map_digest_input(const RegisterMap& map) {
       // Leave out the answers that upgrade_from_version_1 adds, so that an interrupted import keeps its journal.
       const bool changes_nothing =
           part.name == "ignored" || value == kIgnore || (value == kJoin && part.name == "rows");
-      if (at < kPartsAlwaysWritten || !changes_nothing) lines += assignment(name, value) + '\n';
+      if (at < kPartsAlwaysWritten || !changes_nothing) lines += hashed_assignment(name, value);
     }
     if (at < kPartsAlwaysWritten)
       text << "\n# " << kDigestComments.at(at);

@@ -41,7 +41,9 @@ inline constexpr std::string_view kAllocate = "allocate";
 inline constexpr std::string_view kNoValue = "none";
 /// The answer in RegisterMap::empty that an empty received figure equals the certificate's.
 inline constexpr std::string_view kAsDeclared = "declared";
-/// The key in RegisterMap::notes and RegisterMap::sheets that stands for every note or sheet.
+/// The answer in RegisterMap::empty that an empty date is the day of the import.
+inline constexpr std::string_view kToday = "today";
+/// The key in RegisterMap::notes that stands for every note.
 inline constexpr std::string_view kEveryName = "*";
 /// The keys of RegisterMap::rows.
 inline constexpr std::string_view kStruckRows = "struck through";
@@ -70,7 +72,7 @@ struct RegisterMap {
   Answers rounding;  ///< by column: how to round amounts with more than two decimals
   Answers swapped;   ///< by column and a hash of its dates: whether the spreadsheet swapped day and month
   Answers prefix;    ///< by column: the prefix of certificate numbers that lack one
-  Answers status;    ///< by "column: text": whether rows with this status are skipped or imported
+  Answers status;    ///< by "column: text": whether rows with this status or remark are skipped or imported
   Answers rows;      ///< how to treat kinds of rows, such as kStruckRows
   Answers notes;     ///< by the text of a title or note: kIgnore, kSkipBelow or kJoin
   Answers sheets;    ///< the other sheets that the user dismissed; each value is kIgnore
@@ -106,7 +108,7 @@ std::string format_register_map(const RegisterMap& map, std::span<const Question
 std::string register_map_digest_input(const RegisterMap& map);
 /// Parses a map from TOML. Fails with BAD_CONFIGURATION, which lists every error with its key.
 ///
-/// Files without a `version` do not record which columns, notes and sheets the user dismissed. So that their imports
+/// Files without a `version` do not record which columns and notes the user dismissed. So that their imports
 /// keep working, the result ignores all of them, unless they mention a cancellation, another unit or a second weight.
 Result<RegisterMap> parse_register_map(std::string_view toml, const std::string& file);
 

@@ -48,16 +48,14 @@ std::string layout_id(const std::vector<std::string>& labels, const std::string&
   return sha256(all).hex().substr(0, kDigits);
 }
 
-std::optional<RegisterMap> map_of_same_headings(const std::vector<RegisterMap>& others,
-                                                const std::vector<std::string>& labels, const std::string& event) {
+std::vector<RegisterMap> maps_of_same_headings(std::vector<RegisterMap> others,
+                                               const std::vector<std::string>& labels) {
   const std::vector<std::string> headings = sorted_headings(labels);
-  for (const RegisterMap& other : others) {
+  std::erase_if(others, [&](const RegisterMap& other) {
     const auto theirs = other.columns | std::views::keys;
-    if (!other.event.empty() && (event.empty() || event == other.event) &&
-        sorted_headings({theirs.begin(), theirs.end()}) == headings)
-      return other;
-  }
-  return std::nullopt;
+    return other.event.empty() || sorted_headings({theirs.begin(), theirs.end()}) != headings;
+  });
+  return others;
 }
 
 void suggest_answers(const std::vector<RegisterMap>& others, SheetReading& reading) {

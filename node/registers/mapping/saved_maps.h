@@ -29,10 +29,8 @@ using LoadSavedMaps = std::function<Result<SavedMaps>(const std::string& layout)
 /// Returns 16 hexadecimal digits that identify these column labels. `event` is the event that the user chose, or empty.
 std::string layout_id(const std::vector<std::string>& labels, const std::string& event);
 
-/// Returns the map of another layout that has the same headings in another order, or nullopt. `event` is the event that
-/// the user chose, or empty.
-std::optional<RegisterMap> map_of_same_headings(const std::vector<RegisterMap>& others,
-                                                const std::vector<std::string>& labels, const std::string& event);
+/// Returns the maps of the other layouts that have the same headings in any order, newest first.
+std::vector<RegisterMap> maps_of_same_headings(std::vector<RegisterMap> others, const std::vector<std::string>& labels);
 
 /// Sets Question::suggested from the newest other layout that has a valid answer to the question.
 void suggest_answers(const std::vector<RegisterMap>& others, SheetReading& reading);

@@ -89,7 +89,10 @@ class UnreadColumns {
       if (!question && before != kAnyText && (reasons.empty() || !before.empty()))
         question = question_about(column, content, before);
     }
-    if (question) {
+    if (question && question->choices.size() == 1 && reading_.kind != SheetKind::kStatistics) {
+      reading_.notices.insert("The column \"" + excerpt_of(label) + "\" fits no field, so it is ignored");
+      before = kAnyText;
+    } else if (question) {
       // The answer "" then holds only while the text stays the same.
       if (question->why == "constant_column")
         reading_.map.ignored[label] = std::string(kOnly) + excerpt_of(content.first);
@@ -98,6 +101,27 @@ class UnreadColumns {
     }
     reading_.map.ignored[label] = before.empty() ? reasons.front() : std::string(before);
     return {};
+  }
+
+  /// Lists the alarming cells of a column that may hold any text.
+  void watch(const std::string& label) {
+    const auto column = static_cast<std::size_t>(std::ranges::find(labels_, label) - labels_.begin());
+    const bool is_mark = mentions_cancellation(label);
+    const auto is_alarming = [&](const std::string& cell) {
+      // Goods that are written off are expected to be "seized" or "polished".
+      return (is_mark && cell != "-" && !is_word(Word::kNo, cell)) || mentions_cancellation(cell) ||
+             names_other_unit(cell, false) ||
+             (reading_.kind != SheetKind::kWriteOffs && contains_word(Word::kException, cell));
+    };
+    std::set<std::string> harmless{""};
+    for (const Row* row : rows_) {
+      std::string cell = cell_text(*row, column);
+      if (harmless.contains(cell) || (!is_mark && only_digits(cell))) continue;
+      if (is_alarming(cell))
+        reading_.alarming_remarks.emplace(row->line, std::pair(label, excerpt_of(cell)));
+      else if (harmless.size() < kDistinctTextsMax)
+        harmless.insert(std::move(cell));
+    }
   }
 
  private:
@@ -215,10 +239,11 @@ class UnreadColumns {
     const bool is_marked = !content.cancellation.empty() || (is_answer && mentions_cancellation(label));
     if (is_marked && reading_.map.event != kVoidEvent) {
       const std::string example = excerpt_of(content.cancellation.empty() ? content.first : content.cancellation);
-      return cells_question(label, "unread_cancelled", example,
-                            "This column may mark rows that must not be imported, with cells such as \"" + example +
-                                "\". Answer \"cancelled\" to skip such rows, or \"\" to import them.",
-                            {std::string(kCancelledKey), ""});
+      return cells_question(
+          label, "unread_cancelled", example,
+          "This column may mark rows that must not be imported, with cells such as \"" + example +
+              "\". Answer \"cancelled\" to skip such rows, or \"\" to be asked only about such cells.",
+          {std::string(kCancelledKey), ""});
     }
     if (content.other_unit.empty()) return std::nullopt;
     const std::string example = excerpt_of(content.other_unit);
@@ -252,6 +277,8 @@ class UnreadColumns {
     const bool holds_dates = parse_typed_date(example, {0, 'd'}) && !only_digits(example);
     if (holds_dates && !is_statistics && (field == nullptr || shape_of(*field) != Shape::kDate)) return false;
     if (is_printed_key(map.event, key) && !local_date_key_of(label).empty()) return false;
+    if (is_shipment_key(map.event, key) && key == kSealsKey)
+      return map.has_key(kShipDateKey) && !map.has_key(key) && std::ranges::any_of(example, is_decimal_digit);
     if (is_company_key(key))
       return !has_figures && !map.has_key(key) && example.contains(' ') && !contains_word(Word::kStatus, label) &&
              !country_of(example, participants_);
@@ -284,7 +311,10 @@ class UnreadColumns {
     const bool has_figures = is_figure(content.first);
     for (const std::string& key : column_keys(reading_.map.event, reading_.rules_version))
       if (is_value_key(key) && is_likely(key, labels_[column], cells, has_figures)) choices.push_back(key);
-    if (!has_figures) choices.emplace_back(kCancelledKey);
+    // A column with a reference, such as an invoice number, in every row marks no row as cancelled.
+    const auto has_digit = [](const std::string& text) { return std::ranges::any_of(text, is_decimal_digit); };
+    if (!has_figures && (content.filled < records_ || !std::ranges::all_of(content.texts, has_digit)))
+      choices.emplace_back(kCancelledKey);
     return choices;
   }
 
@@ -332,13 +362,14 @@ void review_unread_columns(const Table& table, const RegisterMap& known, const P
                            SheetReading& reading) {
   RegisterMap& map = reading.map;
   map.ignored.clear();
-  const auto is_unread = [&](const auto& one) { return one.second.empty() && !known.is_dismissed(one.first); };
-  if (std::ranges::none_of(map.columns, is_unread)) return;
+  if (!map.has_key("")) return;
   UnreadColumns columns(table, participants, reading);
-  for (auto& column : map.columns) {
-    const bool is_open = known.key_of(column.first) == kUndecidedKey;
-    if (is_unread(column))
-      column.second = columns.review(column.first, is_open ? "" : answer_in(known.ignored, column.first));
+  for (auto& [label, key] : map.columns) {
+    const bool is_open = known.key_of(label) == kUndecidedKey;
+    if (key.empty() && !known.is_dismissed(label))
+      key = columns.review(label, is_open ? "" : answer_in(known.ignored, label));
+    const bool has_any_text = map.is_dismissed(label) || answer_in(map.ignored, label) == kAnyText;
+    if (has_any_text && map.event != kVoidEvent && !is_ledger_heading(label)) columns.watch(label);
   }
 }
 

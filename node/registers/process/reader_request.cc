@@ -1,6 +1,4 @@
 #include "node/registers/process/reader_request.h"
-#include "node/registers/assigned_ids.h"
-#include "proto/base/civil_time.h"
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -10,6 +8,7 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/registers/assigned_ids.h"
 #include "node/registers/failed_rows.h"
 #include "node/registers/import_file.h"
 #include "node/registers/mapping/map_proposal.h"
@@ -61,6 +60,7 @@ json::object event_as_typed(const ImportLine& line) {
 json::object to_json(const ImportLine& line) {
   json::object object{{"line", line.number}, {"event", line.event ? event_as_typed(line) : line.fields}};
   if (line.last != line.number) object["last"] = line.last;
+  if (line.follows) object["follows"] = true;
   if (!line.actor.empty()) object["actor"] = line.actor;
   if (line.time) object["day"] = format_date(day_of(*line.time));
   if (line.event && line.marks) object["marks"] = to_json(*line.marks);
@@ -111,9 +111,10 @@ json::array columns_to_json(const SheetReading& reading) {
 
 void add_reading(const SheetReading& reading, json::object& response) {
   json::array skipped;
-  for (const auto& [line, why, number] : reading.skipped) {
-    skipped.push_back(json::object{{"line", line}, {"why", why}});
-    if (!number.empty()) skipped.back().get_object()["number"] = number;
+  for (const auto& [line, why, entry] : reading.skipped) {
+    json::object& row = skipped.emplace_back(json::object{{"line", line}, {"why", why}}).get_object();
+    if (!entry.empty()) row["entry"] = entry;
+    if (!entry.empty() && why == "cancelled" && reading.map.event == kIssueEvent) row["number"] = entry;
   }
   json::array joined;
   for (const auto& [line, further] : reading.joined)
@@ -260,6 +261,8 @@ Result<json::object> build_response(const json::object& request, std::string_vie
   if (file.reading) add_reading(*file.reading, response);
   response["notices"] = json::value_from(file.notices);
   response["lines"] = list_of(file.lines);
+  if (file.reading && file.reading->kind == SheetKind::kRegister)
+    for (json::value& line : response["lines"].get_array()) line.get_object()["register"] = true;
   return response;
 }
 

@@ -47,11 +47,15 @@ namespace kimberlite::registers {
 ///    "lines": [{"line": 5, "event": {"action": "cert.issue", ...}},
 ///              {"line": 6, "last": 7, "event": {...}, "fault": {"reason": "BAD_DATES", "field": "issue_date",
 ///               "text": "31/02/2027", "message": "..."}}, ...],
-///    "left_out": [{"line": 8, "why": "cancelled"}, ...],
+///    "left_out": [{"line": 8, "why": "cancelled", "entry": "BW-0002604"}, ...],      see SkippedRow
 ///    "joined": [{"line": 6, "further": [7]}, ...],     rows that make up one certificate or report
 ///    "texts": [{"line": 1, "text": "Exports"}, ...],   titles, notes and comments that are not imported
 ///    "totals": {"certificates": 29, "carats": "25080.46", "usd": "...", "parcels": "40",
 ///               "first_day": "2026-12-01", "last_day": "2026-12-23", "agrees": 1}}
+///
+/// Each line of a register of certificates has "register": true. In a register of exports, a row with a date of
+/// shipment gives a second line with the same "line" and with "follows": true, which is its cert.ship. A cancelled
+/// export has its "entry" also as "number".
 ///
 /// If the rules can record printed certificates, each valid line of a register of imports also has "record", a
 /// cert.record event, or "record_fault", the reason why the row supplies none. It has "has_declared_weight": true

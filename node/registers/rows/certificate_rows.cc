@@ -98,6 +98,16 @@ void CertificateRows::join(Draft& draft, Row row) {
                   {Reason::BAD_REQUEST, "row", "the foreign company's name or address differs from the first row",
                    "Enter all of it in the first row."});
   }
+  for (const auto& [key, value] : next.shipment.fields) {
+    boost::json::value& known = draft.shipment.fields.emplace(key, value).first->value();
+    if (known.is_array()) {
+      for (const boost::json::value& seal : value.get_array())
+        if (std::ranges::count(known.get_array(), seal) == 0) known.get_array().push_back(seal);
+    } else if (known != value && !next.line.fault) {
+      reject_line(next.line, {Reason::BAD_DATES, key, "the date of shipment differs from the first row",
+                              "Use the same date in both rows."});
+    }
+  }
   // A further row that repeats the row above only repeats its own certificate.
   for (const auto marks : {&Draft::marks, &Draft::printed_marks})
     for (const auto& mark : next.*marks)
@@ -109,7 +119,7 @@ void CertificateRows::join(Draft& draft, Row row) {
   join_rows(draft.line, std::move(next.line), event_, has_own_weight && draft.printed.event, field_sets_);
 }
 
-ImportLine CertificateRows::finish(Draft draft) {
+ImportLine CertificateRows::finish(Draft draft, std::map<std::uint64_t, ImportLine>& shipments) {
   ImportLine& line = draft.line;
   for (const Input& input : inputs_) {
     if (!line.event || input.is_printed || is_part_key(input.column.key) || !is_measurement(input.column.field))
@@ -121,6 +131,8 @@ ImportLine CertificateRows::finish(Draft draft) {
     if (auto fault = empty_measurement_fault(input.column, line.number, reading_)) reject_line(line, *std::move(fault));
   }
   settle_missing_sources(line, draft.marks, draft.first_row, columns_, reading_);
+  if (line.event && draft.shipment.fields.contains(kShipDateKey)) read_shipment(draft);
+  if (draft.shipment.event) shipments.emplace(line.number, std::move(draft.shipment));
   if (can_record()) {
     printed_rows_->check_filled(draft.printed);
     printed_rows_->share_marks(draft.marks, draft.printed_marks);
@@ -201,8 +213,9 @@ void CertificateRows::read_input(const Input& input, const Row& row, RowFields& 
      : key.ends_with("name") ? company.details.name
                              : company.details.address) = std::move(cell);
   } else {
-    fields.keep_first(read_value(input, std::move(cell),
-                                 (input.is_printed ? fields.draft.printed : fields.draft.line).fields, marks));
+    ImportLine& own_line = is_shipment_key(event_.name, key) ? fields.draft.shipment : fields.draft.line;
+    fields.keep_first(
+        read_value(input, std::move(cell), (input.is_printed ? fields.draft.printed : own_line).fields, marks));
   }
 }
 
@@ -321,6 +334,26 @@ void CertificateRows::read_printed(RowFields& fields) {
   if (line.fault) printed.fault = line.fault;
   if (!printed.fault) read_event(printed);
   line.has_declared_weight = reading_.map.has_key("declared_carats");
+}
+
+/// Parses the cert.ship of an issued certificate. An error rejects the whole row, because that is what a user corrects.
+void CertificateRows::read_shipment(Draft& draft) {
+  ImportLine& issue = draft.line;
+  ImportLine& shipment = draft.shipment;
+  shipment = {.number = issue.number,
+              .last = issue.last,
+              .actor = issue.actor,
+              .action = std::string(kShipEvent),
+              .time = issue.time,
+              .fields = std::move(shipment.fields),
+              .follows = true};
+  shipment.fields["action"] = kShipEvent;
+  shipment.fields[kNumberKey] = issue.event->certificate_issue().number();
+  if (const std::string& cause = issue.event->certificate_issue().late_cause(); !cause.empty())
+    shipment.fields["late_cause"] = cause;
+  read_event(shipment);
+  if (shipment.fault) return reject_line(issue, *shipment.fault);
+  field_sets_.record_marks(shipment, draft.marks);
 }
 
 void CertificateRows::read_event(ImportLine& line) {

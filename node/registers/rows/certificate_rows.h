@@ -1,6 +1,8 @@
 // Converts the cells of one certificate's rows to an import line. Not thread-safe.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,7 +26,8 @@ class CertificateRows {
   /// The rows of a certificate that have been read so far.
   struct Draft {
     ImportLine line;
-    ImportLine printed;  ///< the values of the printed keys, which become a cert.record if can_record()
+    ImportLine printed;   ///< the values of the printed keys, which become a cert.record if can_record()
+    ImportLine shipment;  ///< the values of the shipment keys
     ValueMarks marks;
     ValueMarks printed_marks;
     CompanyDetails foreign_party;
@@ -38,8 +41,9 @@ class CertificateRows {
   void settle_repeats(Draft& draft, Row& row) const;
   /// Adds a further row of the certificate.
   void join(Draft& draft, Row row);
-  /// Returns the line, with an error if its rows leave a measurement empty.
-  ImportLine finish(Draft draft);
+  /// Returns the line, with an error if its rows leave a measurement empty. If a cert.issue has a date of shipment,
+  /// adds its cert.ship to `shipments`, by line number.
+  ImportLine finish(Draft draft, std::map<std::uint64_t, ImportLine>& shipments);
 
   /// Returns true if the register has all the columns that recording a printed certificate needs.
   [[nodiscard]] bool can_record() const { return printed_rows_ && !printed_rows_->missing_columns(); }
@@ -65,6 +69,7 @@ class CertificateRows {
   void read_companies(RowFields& fields, const std::string& destination);
   Result<void> read_parts(const Row& row, RowFields& fields, const Draft* first);
   void read_printed(RowFields& fields);
+  void read_shipment(Draft& draft);
   void read_event(ImportLine& line);
 
   RegisterColumns& columns_;

@@ -12,6 +12,7 @@
 #include "node/registers/rows/origin_cells.h"
 #include "node/registers/rows/register_columns.h"
 #include "node/registers/rows/row_marks.h"
+#include "node/registers/stock/write_off_map.h"
 #include "proto/base/utf8.h"
 #include "proto/messages/schema.h"
 #include "proto/text/event_json.h"
@@ -74,6 +75,10 @@ class EventSheetReader {
                                  ValueMarks& marks) {
     const std::string& key = keys_[column];
     const std::string cell = columns_.value(row, column);
+    // A row with a time has that day, and assign_ids() rejects a write-off without a date.
+    if (cell.empty() && event != nullptr && defaults_to_today(*event, key) && event->name != kWriteOffEvent &&
+        cell_of(row, "t").empty() && !reading_.is_despite(kEmptyDate))
+      return empty_date_fault({columns_.all()[column].label, key}, row.line, reading_);
     if (cell.empty() && (event == nullptr || !is_left_empty(*event, column))) return std::nullopt;
     const auto* field = event == nullptr ? nullptr : field_named(*event->type, key);
     if (cell.empty()) {

@@ -65,14 +65,20 @@ class RegisterReader {
         sums_(columns_),
         side_text_(reading.map, reading),
         downloaded_(table.names, options.party),
-        date_column_(std::min(columns_.find(kReceiptDateKey), columns_.find("ship_date"))),
+        date_column_(event_.name == kIssueEvent
+                         ? columns_.all().size()
+                         : std::min(columns_.find(kReceiptDateKey), columns_.find(kShipDateKey))),
         problem_column_(problem_column(table.names)) {
     lines_.reserve(table.rows.size());
-    // A missing date becomes today's, so it is asked about in the first row too.
-    for (std::size_t at = 0; at < columns_.all().size(); ++at)
+    // A missing date gets a default, so it is asked about in the first row too.
+    for (std::size_t at = 0; at < columns_.all().size(); ++at) {
       has_values_.push_back(
           is_date_field(columns_.all()[at].field) &&
           std::ranges::any_of(table.rows, [&](const Row& row) { return !cell_text(row, at).empty(); }));
+      const bool is_waived =
+          reading.is_despite(kEmptyDate) && (!has_values_[at] || problem_column_ < table.names.size());
+      if (defaults_to_today(event_, columns_.all()[at].key) && !is_waived) needed_dates_.push_back(at);
+    }
   }
 
   std::vector<ImportLine> run() {
@@ -82,6 +88,7 @@ class RegisterReader {
     if (occurs_once(event_)) reject_duplicate_numbers(lines_);
     for (const ImportLine& line : lines_)
       if (line.event) add_to_totals(*line.event, reading_.totals);
+    if (event_.name == kIssueEvent && reading_.map.supplies(kShipDateKey)) add_shipments();
     return std::move(lines_);
   }
 
@@ -101,17 +108,16 @@ class RegisterReader {
       const auto& [label, key, field, is_detail] = columns_.all()[at];
       if (field == nullptr || ((!is_recordable || key == "exporter_trader") && is_printed_key(event_.name, key)))
         continue;
+      if (is_shipment_key(event_.name, key) || std::ranges::count(needed_dates_, at) > 0) continue;
       const bool is_empty = cell_text(row, at).empty();
       has_values_[at] = has_values_[at] || !is_empty;
       if (!is_empty || !has_values_[at] || reading_.map.empty.contains(label)) continue;
       const v1::FieldOption& option = field_option(*field);
-      const bool goes_unnoticed = option.default_() == v1::FieldOption::OFFICE_DAY ||
-                                  option.default_() == v1::FieldOption::VALIDITY ||
+      const bool goes_unnoticed = option.default_() == v1::FieldOption::VALIDITY ||
                                   (option.optional() && (option.asked() || is_date_field(field)));
       const bool is_required_country =
           option.form() == v1::FieldOption::CODE && !option.optional() && !reading_.map.defaults.contains(key);
-      if (goes_unnoticed || is_required_country)
-        ask_about_empty_column(label, goes_unnoticed, reading_, at == date_column_);
+      if (goes_unnoticed || is_required_country) ask_about_empty_column(label, goes_unnoticed, reading_);
     }
   }
 
@@ -125,6 +131,19 @@ class RegisterReader {
     const std::string_view answer = answer_in(reading_.map.empty, columns_.all()[date_column_].label);
     return answer == kSkip ||
            (event_.name == kPaperReceiptEvent && answer != "above" && !reading_.map.defaults.contains(kReceiptDateKey));
+  }
+
+  /// Puts each cert.ship after its cert.issue. A certificate with an error is not shipped.
+  void add_shipments() {
+    const std::size_t issues = lines_.size();
+    for (std::size_t at = 0; at < issues; ++at) {
+      if (!lines_[at].event) continue;
+      if (auto shipment = shipments_.extract(lines_[at].number))
+        lines_.push_back(std::move(shipment.mapped()));
+      else
+        reading_.skip(lines_[at].number, "no_shipment", event_certificate_number(*lines_[at].event));
+    }
+    std::ranges::inplace_merge(lines_, lines_.begin() + static_cast<std::ptrdiff_t>(issues), {}, &ImportLine::number);
   }
 
   /// A spoilt form may be followed by a valid row with the same number.
@@ -141,10 +160,11 @@ class RegisterReader {
   }
 
   void process_row(Row row) {
+    std::string number = number_in_cell(cell_text(row, columns_.number()));
     if (event_.name == kIssueEvent && downloaded_.is_for_information(row)) {
       sums_.add(row, false);
       begin(Above::kNothing, {});
-      return reading_.skip(row.line, "information");
+      return reading_.skip(row.line, "information", number);
     }
     const RowKind kind = kind_of_row(row, columns_);
     const bool is_bare = kind == RowKind::kContinued && has_only_sums(row, columns_);
@@ -154,10 +174,10 @@ class RegisterReader {
       return side_text_.review_total(row);
     }
     has_rows_ = true;
-    std::string number = number_in_cell(cell_text(row, columns_.number()));
     // In a file of failed rows, the first row of each certificate has its error.
     const bool continues = (kind == RowKind::kContinued || (!number.empty() && number == last_number_)) &&
                            cell_text(row, problem_column_).empty();
+    const std::string entry = continues ? std::string() : number;
     // A spoilt form may be followed by a valid row with the same number, unless both rows share one cell.
     const bool follows_cancelled = above_ == Above::kCancelled && continues &&
                                    (number.empty() || row.is_merged(columns_.number()) ||
@@ -170,17 +190,16 @@ class RegisterReader {
         reject_as_incomplete(kPartlyCancelled);
       skip_reason_ = why;
       was_struck_ = row.struck;
-      const bool cancels_number = why == "cancelled" && !continues && event_.name == kIssueEvent;
-      return reading_.skipped.push_back({row.line, why, cancels_number ? last_number_ : std::string()});
+      return reading_.skip(row.line, why, entry);
     }
     if (kind == RowKind::kNumberOnly) {
       if (!continues) begin(Above::kNothing, {});
-      return reading_.skip(row.line, "number");
+      return reading_.skip(row.line, "number", entry);
     }
     if (awaits_date(row) && (!continues || above_ == Above::kWithoutDate)) {
       sums_.add(row, false);
       if (!continues) begin(Above::kWithoutDate, std::move(number));
-      return reading_.skip(row.line, reading_.map.has_key(kReceiptDateKey) ? "no_receipt" : "no_shipment");
+      return reading_.skip(row.line, reading_.map.has_key(kReceiptDateKey) ? "no_receipt" : "no_shipment", entry);
     }
     if (continues && above_ == Above::kCertificate && occurs_once(event_) && (!number.empty() || may_join(row)))
       return join(std::move(row));
@@ -272,7 +291,13 @@ class RegisterReader {
   }
 
   void finish_certificate() {
-    if (draft_) lines_.push_back(certificates_.finish(*std::exchange(draft_, std::nullopt)));
+    if (!draft_) return;
+    ImportLine& line = lines_.emplace_back(certificates_.finish(*std::exchange(draft_, std::nullopt), shipments_));
+    for (const std::size_t at : needed_dates_) {
+      if (!line.event || line.filled_fields->contains(columns_.all()[at].key)) continue;
+      if (auto fault = empty_date_fault(columns_.all()[at], line.number, reading_))
+        reject_line(line, *std::move(fault));
+    }
   }
 
   Table& table_;
@@ -283,12 +308,14 @@ class RegisterReader {
   RegisterSums sums_;
   SideText side_text_;
   DownloadedRows downloaded_;
-  std::size_t date_column_;  ///< the column with the date of shipment or receipt
+  std::size_t date_column_;  ///< the column without whose date the event has not happened yet
   std::size_t problem_column_;
   std::optional<CertificateRows::Draft> draft_;  ///< the last certificate, to which further rows may belong
   std::string_view skip_reason_;                 ///< why the last cancelled or hidden row was skipped
   std::vector<ImportLine> lines_;
-  std::vector<bool> has_values_;  ///< for each column, whether a certificate so far had a value in it
+  std::map<std::uint64_t, ImportLine> shipments_;  ///< the second events of `lines_`, by line number
+  std::vector<std::size_t> needed_dates_;          ///< the columns whose empty cells would become today's date
+  std::vector<bool> has_values_;                   ///< for each column, whether a certificate so far had a value in it
   Above above_ = Above::kNothing;
   std::string last_number_;
   bool was_struck_{};  ///< whether that row was struck through, as a clerk does before writing it again

@@ -1,11 +1,14 @@
 #include "node/registers/rows/row_marks.h"
 
+#include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 #include <algorithm>
 #include <string>
 
 #include "kimberlite/v1/options.pb.h"
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/headings.h"
+#include "node/registers/reading_options.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/short_dates.h"
 #include "proto/base/formats.h"
@@ -25,10 +28,22 @@ bool is_rounded_number(std::string_view number) {
   return number.size() - std::min(number.find_first_not_of('0'), number.size()) > kStoredDigitsMax;
 }
 
+void ask_about_status(const Row& row, const std::string& label, const std::string& text, std::string_view why,
+                      const std::string& what, SheetReading& reading) {
+  reading.ask(
+      {"status",
+       label + ": " + text,
+       why,
+       {{"column", label}, {"text", text}, {"line", row.line}},
+       "Line " + std::to_string(row.line) + " has " + what + ". Should rows with this text be skipped or imported?",
+       {std::string(kSkip), std::string(kImport)},
+       true});
+}
+
 bool has_cancelled_status(const Row& row, const std::string& label, const std::string& cell, SheetReading& reading) {
   const std::string text = excerpt_of(cell);
-  const std::string name = label + ": " + text;
-  if (const std::string_view answer = answer_in(reading.map.status, name); !answer.empty()) return answer == kSkip;
+  if (const std::string_view answer = answer_in(reading.map.status, label + ": " + text); !answer.empty())
+    return answer == kSkip;
   if (begins_with_word(Word::kCancelled, cell) || is_word(Word::kUnissued, cell)) return true;
   if (cell == "-" || is_word(Word::kValid, cell)) return false;
   // Under a heading such as "Cancelled" or "Date cancelled", the cells answer that heading.
@@ -39,15 +54,20 @@ bool has_cancelled_status(const Row& row, const std::string& label, const std::s
   if (!names_cancellation && reading.map.notes.contains(kEveryName) && !mentions_cancellation(cell) &&
       !contains_word(Word::kException, cell))
     return false;
-  reading.ask({"status",
-               name,
-               "unknown_status",
-               {{"column", label}, {"text", text}, {"line", row.line}},
-               "Line " + std::to_string(row.line) + " has the status \"" + text +
-                   "\". Should rows with this status be skipped or imported?",
-               {std::string(kSkip), std::string(kImport)},
-               true});
+  ask_about_status(row, label, text, "unknown_status", "the status \"" + text + "\"", reading);
   return true;
+}
+
+/// Returns true if an ignored column has an alarming text that the user has not chosen to import.
+bool has_cancelling_remark(const Row& row, SheetReading& reading) {
+  const auto [first, last] = reading.alarming_remarks.equal_range(row.line);
+  return std::any_of(first, last, [&](const auto& remark) {
+    const auto& [label, text] = remark.second;
+    const std::string_view answer = answer_in(reading.map.status, label + ": " + text);
+    if (!answer.empty() || reading.is_despite(kAlarmingRemark)) return answer == kSkip;
+    ask_about_status(row, label, text, kAlarmingRemark, "\"" + text + "\" in an ignored column", reading);
+    return true;
+  });
 }
 
 /// Returns true unless the user chose to import such `rows`. Asks if the user has not chosen yet.
@@ -89,12 +109,13 @@ bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReadi
 
 std::string_view reason_to_skip(const Row& row, const RegisterColumns& columns, SheetReading& reading) {
   if (is_cancelled_row(row, columns, reading)) return "cancelled";
-  if (!row.hidden) return {};
-  const std::string text = "The workbook hides line " + std::to_string(row.line) +
-                           ", or filters it out. Should such rows be skipped or imported?";
-  if (skips_such_rows(row, kHiddenRows, "hidden_rows", text, reading)) return kHiddenRows;
-  reading.notices.insert("The workbook has hidden rows, which are imported, as you chose");
-  return {};
+  if (row.hidden) {
+    const std::string text = "The workbook hides line " + std::to_string(row.line) +
+                             ", or filters it out. Should such rows be skipped or imported?";
+    if (skips_such_rows(row, kHiddenRows, "hidden_rows", text, reading)) return kHiddenRows;
+    reading.notices.insert("The workbook has hidden rows, which are imported, as you chose");
+  }
+  return has_cancelling_remark(row, reading) ? "cancelled" : "";
 }
 
 std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) {
@@ -127,14 +148,40 @@ std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) 
   return std::nullopt;
 }
 
-void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading, bool may_be_pending) {
-  Question question{"empty", label, "empty_cells", {}, {}, {"above", "none"}, blocking};
-  question.text = may_be_pending
-                      ? "Some dates in this column are empty. Answer \"skip\" if those goods have not left or arrived "
-                        "yet, \"above\" to repeat the date above, or \"none\" if it is today."
-                      : "Some cells in this column are empty. Do they repeat the value above, or have no value?";
-  if (may_be_pending) question.choices.emplace(question.choices.begin(), kSkip);
-  reading.ask(std::move(question));
+void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading) {
+  reading.ask({"empty",
+               label,
+               "empty_cells",
+               {},
+               "Some cells in this column are empty. Do they repeat the value above, or have no value?",
+               {"above", "none"},
+               blocking});
+}
+
+std::optional<Error> empty_date_fault(const ReadColumn& column, std::uint64_t line, SheetReading& reading) {
+  const std::string_view answer = answer_in(reading.map.empty, column.label);
+  // "none" is no answer here, because its question did not always say that the date becomes today's.
+  const bool is_open = answer.empty() || answer == kNoValue;
+  if (answer == kToday)
+    reading.notices.insert("Empty dates in the column \"" + excerpt_of(column.label) + "\" are today's, as you chose");
+  if (answer == kToday || (!answer.empty() && answer != kReject && reading.is_despite(kEmptyDate))) return std::nullopt;
+  if (!is_open) return Error{Reason::BAD_DATES, column.key, "the row has no date", "Enter the date."};
+  const bool is_register = reading.kind == SheetKind::kRegister;
+  const bool may_be_pending = is_register && (column.key == kShipDateKey || column.key == kReceiptDateKey);
+  std::vector<std::string> choices{std::string(may_be_pending ? kSkip : kReject), std::string(kToday)};
+  if (is_register) choices.emplace(choices.begin() + 1, "above");
+  reading.ask({"empty",
+               column.label,
+               "empty_dates",
+               {{"line", line}},
+               absl::StrCat("Line ", line, " has no date in this column. Answer ",
+                            may_be_pending ? "\"skip\" if such goods have not left or arrived yet"
+                                           : "\"reject\" to reject such rows",
+                            is_register ? ", \"above\" to repeat the date above" : "",
+                            ", or \"today\" to give them the day of the import, also in later imports."),
+               std::move(choices),
+               true});
+  return std::nullopt;
 }
 
 std::optional<Error> empty_measurement_fault(const ReadColumn& column, std::uint64_t line, SheetReading& reading) {

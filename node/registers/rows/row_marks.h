@@ -12,19 +12,20 @@
 
 namespace kimberlite::registers {
 
-/// Returns "cancelled" if the row is struck through, or is marked as cancelled in a status column or before its
-/// certificate number. Returns "hidden" for a hidden row that is not imported, and "" for a row that is. If the meaning
-/// of a mark is unknown, adds a question to `reading` and skips the row.
+/// Returns "cancelled" if the row is struck through, or is marked as cancelled in a status column, in an ignored column
+/// or before its certificate number. Returns "hidden" for a hidden row that is not imported, and "" for a row that is.
+/// If the meaning of a mark is unknown, adds a question to `reading` and skips the row.
 std::string_view reason_to_skip(const Row& row, const RegisterColumns& columns, SheetReading& reading);
 
 /// Returns an error if a column of units names another unit than carats or US dollars for this row, or if the file
 /// holds a formula, scientific notation or a rounded seal number instead of a value.
 std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns);
 
-/// Asks whether the empty cells of a column repeat the value above them. `may_be_pending` is for the date of a step
-/// that may not have happened yet.
-void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading,
-                            bool may_be_pending = false);
+/// Asks whether the empty cells of a column repeat the value above them.
+void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading);
+/// Settles a row that is left without a date that defaults to today. Adds a blocking question if the user has not said
+/// what that means. Returns an error if the answer gives the row no date.
+std::optional<Error> empty_date_fault(const ReadColumn& column, std::uint64_t line, SheetReading& reading);
 /// Returns the error for an empty cell in a column of weights, values or counts, unless the user has answered that it
 /// stands for the certificate's figure. REQUIRES: can_sum() is true for the column's field.
 std::optional<Error> empty_measurement_fault(const ReadColumn& column, std::uint64_t line, SheetReading& reading);

@@ -9,6 +9,7 @@
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/mapping/map_proposal.h"
+#include "node/registers/reading_options.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/sheet/heading_rows.h"
 #include "node/registers/sheet/row_content.h"
@@ -39,10 +40,11 @@ Question note_question(std::uint64_t line, const std::string& text, std::string_
     if (risk == Risk::kCancelled) question.why = "note_cancelled";
     question.text =
         place +
-        (risk == Risk::kCancelled ? " mentions a cancellation. If it refers to single rows, remove them from"
-                                  : " would not be imported. If it changes what the rows mean, correct") +
-        " the file. Otherwise answer \"ignore\"" +
-        (may_head_rows ? ", or \"skip_below\" to skip all rows below it." : ".");
+        (risk == Risk::kCancelled
+             ? " mentions a cancellation. If it refers to single rows, add a column \"Cancelled\" and write \"yes\" in "
+               "those rows, because the import cannot see colours. To import all other rows,"
+             : " would not be imported. If it changes what the rows mean, correct the file. Otherwise") +
+        " answer \"ignore\"" + (may_head_rows ? ", or \"skip_below\" to skip all rows below it." : ".");
   }
   if (may_head_rows) {
     const bool is_likely = why == "second_table";
@@ -95,13 +97,19 @@ bool is_nil_return(const std::string& cell) {
 SideText::SideText(const RegisterMap& answers, SheetReading& reading)
     : reading_(reading),
       ignores_all_(answers.notes.contains(kEveryName)),
-      expects_cancellations_(answers.event == kVoidEvent) {
+      expects_cancellations_(answers.event == kVoidEvent),
+      has_status_column_(answers.has_key(kCancelledKey)) {
   for (const auto& [text, answer] : answers.notes)
-    for (const bool with_figures : {false, true}) answers_.emplace(masked_text(text, with_figures), answer);
+    for (const std::string& key : {text, masked_text(text, false), masked_text(text, true)})
+      answers_.emplace(key, answer);
 }
 
 bool SideText::review(std::uint64_t line, const std::string& text, Place place) {
-  const auto answer = answers_.find(masked_text(excerpt_of(text), place == Place::kAmongFigures));
+  // The numbers in a note such as "No. 12 detained" may name certificates, so its answer holds for no other numbers.
+  const bool is_exact = reading_.kind == SheetKind::kRegister && place != Place::kTitle && line > 0 &&
+                        !reading_.is_despite(kAlarmingRemark) && contains_word(Word::kException, text);
+  const auto answer =
+      answers_.find(is_exact ? excerpt_of(text) : masked_text(excerpt_of(text), place == Place::kAmongFigures));
   const bool is_table = place == Place::kHeadings;
   const bool may_head_rows = is_table || place == Place::kTitle || place == Place::kSection;
   if (answer == answers_.end() || answer->second == kJoin) {
@@ -124,6 +132,10 @@ bool SideText::review(std::uint64_t line, const std::string& text, Place place) 
       reading_.ask(note_question(line, text, why, risk, may_head_rows));
       return is_table;
     }
+  } else if (answer->second == kIgnore && !has_status_column_ && !expects_cancellations_ &&
+             mentions_cancellation(text)) {
+    reading_.notices.insert("No row is skipped because of the text \"" + excerpt_of(text) +
+                            "\". The import cannot see colours, so mark cancelled rows in a column \"Cancelled\".");
   }
   if (reading_.texts.size() < kListedTextsMax) reading_.texts.push_back({line, excerpt_of(text)});
   return may_head_rows && answer != answers_.end() && answer->second == kSkipBelow;
@@ -136,6 +148,9 @@ bool SideText::take_data_row(Row& row, const Table& table) {
     skips_rows_ = !begins_with_word(Word::kValid, text_of_row(row)) || risk_of(text_of_row(row)) != Risk::kNone;
   if (skips_rows_) {
     reading_.skip(row.line, "section");
+    reorder_cells(row, order_);
+    if (!skips_table_ && reading_.kind == SheetKind::kRegister)
+      sections_.emplace(reading_.skipped.size() - 1, std::move(row));
     return false;
   }
   const auto is_event_name = [](const std::string& cell) { return event_kind_named(trimmed(cell)) != nullptr; };
@@ -246,6 +261,8 @@ bool SideText::take_continued_cells(const Row& row, Row* above, const ContinuedC
 
 void SideText::settle_texts(Table& table) {
   if (reading_.kind == SheetKind::kStatistics || reading_.kind == SheetKind::kWriteOffs) return;
+  const std::size_t number = reading_.map.find(column_labels(table.names), kNumberKey);
+  for (const auto& [at, row] : sections_) reading_.skipped[at].entry = number_in_cell(cell_text(row, number));
   const ContinuedCells cells(table, reading_);
   std::size_t kept = 0;
   const auto take = [&](const Row& row) {
@@ -316,7 +333,8 @@ void review_other_sheets(const Table& table, bool is_chosen, const RegisterMap& 
   std::vector<std::string> listed;
   for (const OtherSheet& sheet : table.other_sheets) {
     const std::string name = excerpt_of(sheet.name);
-    if (is_chosen || answers.sheets.contains(name) || answers.sheets.contains(kEveryName)) {
+    const bool is_alarming = mentions_cancellation(name) || contains_word(Word::kException, name);
+    if (is_chosen || !is_alarming || reading.is_despite(kAlarmingRemark) || answers.sheets.contains(name)) {
       listed.push_back("\"" + name + "\"");
       continue;
     }

@@ -58,17 +58,20 @@ class SideText {
   std::map<std::string, std::string> answers_;  ///< by text, as masked_text() returns it
   bool ignores_all_{};
   bool expects_cancellations_{};
+  bool has_status_column_{};
   bool skips_rows_{};
   bool skips_table_{};  ///< the skipped rows belong to another table, not to a section of this one
   std::uint64_t last_certificate_line_ = UINT64_MAX;
   std::vector<std::size_t> order_;
-  std::vector<Row> texts_;  ///< the rows without figures that wait for settle_texts()
+  std::vector<Row> texts_;               ///< the rows without figures that wait for settle_texts()
+  std::map<std::size_t, Row> sections_;  ///< the rows of skipped sections, by their index in SheetReading::skipped
 };
 
 /// Asks about each column of values that the workbook formats as another country's dollars.
 void review_other_dollars(const Table& table, SheetReading& reading);
 
-/// Asks about the workbook's other sheets. If the user chose the sheet (`is_chosen`), they are only listed.
+/// Lists the workbook's other sheets. Unless the user chose the sheet (`is_chosen`), asks about those with a table, or
+/// with a name such as "Cancelled".
 void review_other_sheets(const Table& table, bool is_chosen, const RegisterMap& answers, SheetReading& reading);
 
 }  // namespace kimberlite::registers

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
@@ -90,13 +92,20 @@ void settle_missing_sources(ImportLine& line, ValueMarks& marks, const Row& row,
 }
 
 void order_for_allocation(std::vector<ImportLine>& lines) {
+  std::map<std::uint64_t, std::int32_t> days;  // by line number, which a shipment shares with its issue
+  for (const ImportLine& line : lines)
+    if (const auto day = day_of_allocation(line)) days.emplace(line.number, *day);
+  const auto place = [&](const ImportLine& line) {
+    const auto day = days.find(line.number);
+    return std::tuple(day == days.end() ? INT32_MIN : day->second, line.number, line.follows);
+  };
   const auto is_fixed = [](const ImportLine& line) {
-    return line.time || !line.expect.empty() || (line.action != kIssueEvent && line.action != kWriteOffEvent);
+    return line.time || !line.expect.empty() ||
+           (line.action != kIssueEvent && line.action != kWriteOffEvent && !line.follows);
   };
   for (auto first = lines.begin(); first != lines.end();) {
     const auto last = std::find_if(first, lines.end(), is_fixed);
-    std::ranges::sort(std::find_if(first, last, awaits_sources), last, {},
-                      [](const ImportLine& line) { return std::pair(day_of_allocation(line), line.number); });
+    std::ranges::sort(std::find_if(first, last, awaits_sources), last, {}, place);
     first = last == lines.end() ? last : last + 1;
   }
 }

@@ -27,7 +27,8 @@ void settle_missing_sources(ImportLine& line, ValueMarks& marks, const Row& row,
                             SheetReading& reading);
 
 /// Sorts each run of consecutive certificates and write-offs. The lines that await sources go last, so that they take
-/// no lot that another line names, and by date. No line passes one with a time or an expected result.
+/// no lot that another line names, and by date. No line passes one with a time or an expected result. A
+/// shipment stays directly after the issue of its row.
 void order_for_allocation(std::vector<ImportLine>& lines);
 
 }  // namespace kimberlite::registers

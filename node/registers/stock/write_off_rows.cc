@@ -86,6 +86,7 @@ class WriteOffReader {
       for (const std::string& key : write_off_keys()) columns_.value_or_above(row, columns_.find(key));
     }
     sums_.add(row, skipped.empty());
+    if (skipped == "cancelled" || skipped == kHiddenRows) keep_withdrawn(row);
     if (!skipped.empty()) return reading_.skip(row.line, skipped);
     ImportLine line = line_of(row);
     if (weight < columns_.all().size() && row.cells.size() == columns_.all().size() &&
@@ -100,7 +101,25 @@ class WriteOffReader {
     lines.push_back(std::move(line));
   }
 
+  /// Parses the cancelled and hidden rows. Call it last. These rows raise no question and no notice.
+  void read_withdrawn() {
+    SheetReading result = reading_;
+    for (Row& row : withdrawn_)
+      if (ImportLine line = line_of(row); line.event) result.withdrawn.push_back(std::move(line));
+    reading_ = std::move(result);
+  }
+
  private:
+  /// Keeps the row with the values that it repeats. Its remark is no part of its id, and may mention the cancellation.
+  void keep_withdrawn(const Row& row) {
+    std::vector<std::string>& cells = withdrawn_.emplace_back(row).cells;
+    for (std::size_t at = 0; at < cells.size(); ++at)
+      if (at == columns_.find("cause"))
+        cells[at].clear();
+      else if (cell_text(row, at).empty())
+        cells[at] = columns_.value_or_above(row, at);
+  }
+
   [[nodiscard]] std::string cell_of(const Row& row, std::string_view key) const {
     const std::size_t column = columns_.find(key);
     return columns_.mark_of(row, column) == ValueMark::kDefault ? std::string() : columns_.value(row, column);
@@ -198,6 +217,7 @@ class WriteOffReader {
   SideText side_text_;
   FilledFieldSets shared_;
   bool has_failed_rows_;
+  std::vector<Row> withdrawn_;
 };
 
 }  // namespace
@@ -214,6 +234,7 @@ std::vector<ImportLine> read_write_off_rows(Table table, const ReadingOptions& o
   WriteOffReader reader(table, options, reading);
   std::vector<ImportLine> lines;
   for (Row& row : table.rows) reader.read(std::move(row), lines);
+  reader.read_withdrawn();
   for (const ImportLine& line : lines)
     if (line.event) add_to_totals(*line.event, reading.totals);
   return lines;

@@ -89,7 +89,7 @@ std::string Office::read(std::string_view bytes) {
                           std::string(question.why), "\n");
   for (const auto& [first, further] : reading.joined)
     all += absl::StrCat("+ ", first, " ", absl::StrJoin(further, " "), "\n");
-  for (const auto& [line, why, number] : reading.skipped) all += absl::StrCat("- ", line, " ", std::string(why), "\n");
+  for (const auto& [line, why, entry] : reading.skipped) all += absl::StrCat("- ", line, " ", std::string(why), "\n");
   return all;
 }
 
