@@ -311,8 +311,9 @@ ExitCode check_import(const Context& context, const ImportArguments& arguments, 
 void preview_import(const Context& context, const ImportArguments& arguments, const LoadedImport& prepared) {
   LoadedImport sample{.file = prepared.file, .status_error = prepared.status_error};
   // A check changes the events, which the lines would otherwise share.
-  for (registers::ImportLine& line : sample.file.lines)
-    if (line.event) line.event = std::make_shared<v1::Event>(*line.event);
+  for (auto* lines : {&sample.file.lines, &sample.file.reading.value().withdrawn})
+    for (registers::ImportLine& line : *lines)
+      if (line.event) line.event = std::make_shared<v1::Event>(*line.event);
   ImportArguments first_lines = arguments;
   ImportOptions& options = first_lines.options;
   if (options.last_line - options.first_line >= kPreviewedLinesMax)

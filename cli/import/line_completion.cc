@@ -20,6 +20,8 @@ void complete_lines(ImportFile& file, const GenesisDocument& genesis, const std:
                     const std::filesystem::path& home) {
   Wallet wallet(home / "keys");
   const Signers signers(wallet, genesis, nullptr);
+  if (file.reading && default_actor.empty())
+    for (registers::ImportLine& line : file.reading->withdrawn) line.actor = signers.party_of_line(*line.event);
   for (registers::ImportLine& line : file.lines) {
     if (!line.event || !line.actor.empty() || !default_actor.empty()) continue;
     line.actor = signers.party_of_line(*line.event);

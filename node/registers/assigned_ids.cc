@@ -109,7 +109,7 @@ void assign_ids(ImportFile& file, const std::string& default_actor, std::uint32_
   // These rows count last, so that they never change the id of an equal row that is imported.
   for (ImportLine& line : std::exchange(file.reading->withdrawn, {}))
     std::ranges::lower_bound(file.reading->skipped, line.number, {}, &SkippedRow::line)->entry =
-        assign_write_off_id(line, default_actor, occurrences);
+        assign_write_off_id(line, line.actor.empty() ? default_actor : line.actor, occurrences);
 }
 
 bool has_assigned_id(const v1::Event& event) {
