@@ -277,7 +277,7 @@ class UnreadColumns {
     const bool holds_dates = parse_typed_date(example, {0, 'd'}) && !only_digits(example);
     if (holds_dates && !is_statistics && (field == nullptr || shape_of(*field) != Shape::kDate)) return false;
     if (is_printed_key(map.event, key) && !local_date_key_of(label).empty()) return false;
-    if (is_shipment_key(map.event, key) && key == kSealsKey)
+    if (map.event == kIssueEvent && key == kSealsKey)
       return map.has_key(kShipDateKey) && !map.has_key(key) && std::ranges::any_of(example, is_decimal_digit);
     if (is_company_key(key))
       return !has_figures && !map.has_key(key) && example.contains(' ') && !contains_word(Word::kStatus, label) &&
@@ -312,8 +312,10 @@ class UnreadColumns {
     for (const std::string& key : column_keys(reading_.map.event, reading_.rules_version))
       if (is_value_key(key) && is_likely(key, labels_[column], cells, has_figures)) choices.push_back(key);
     // A column with a reference, such as an invoice number, in every row marks no row as cancelled.
-    const auto has_digit = [](const std::string& text) { return std::ranges::any_of(text, is_decimal_digit); };
-    if (!has_figures && (content.filled < records_ || !std::ranges::all_of(content.texts, has_digit)))
+    const auto is_reference = [](const std::string& text) {
+      return !text.contains(' ') && std::ranges::any_of(text, is_decimal_digit);
+    };
+    if (!has_figures && (content.filled < records_ || !std::ranges::all_of(content.texts, is_reference)))
       choices.emplace_back(kCancelledKey);
     return choices;
   }

@@ -216,10 +216,9 @@ TEST(NeedlessQuestions, AreNotAsked) {
   Office office;
   office.read(
       "KPC No.,Carats,Value,Parcels,Flight,Receipt no\nBW-0000001,1,2,1,BP201,40512\nBW-0000002,1,2,1,SA8451,40513\n");
-  for (const char* label : {"Flight", "Receipt no"})
-    EXPECT_THAT(office.file().reading->questions,
-                testing::Contains(testing::AllOf(testing::Field(&Question::name, label),
-                                                 testing::Field(&Question::choices, testing::ElementsAre("")))));
+  EXPECT_FALSE(office.file().reading->has_blocking_questions());
+  EXPECT_THAT(office.file().notices,
+              testing::ElementsAre(testing::HasSubstr("\"Flight\""), testing::HasSubstr("\"Receipt no\"")));
 }
 
 TEST(ATableOfSomethingElse, IsRefused) {

@@ -33,13 +33,11 @@ TEST(LocalDates, AreNotGuessedFromOtherDates) {
   EXPECT_THAT(office.file().reading->questions.front().choices, ::testing::Contains("receipt_date"));
 }
 
-TEST(LocalDates, StayIgnoredAfterAnUpgradeIfTheUserDismissedThem) {
+TEST(LocalDates, StayIgnoredAfterAnUpgrade) {
   test::Office office;
   office.options.rules_version = kWithoutLocalDates;
-  EXPECT_EQ(office.read(kDatedReceipts),
-            "[receipt.confirm AO-0000001 10.00]\n?? columns Date received (dd/mm/yyyy): unread_column\n");
-  EXPECT_THAT(office.file().reading->questions.front().choices, ::testing::ElementsAre("", "cancelled"));
-  office.answer("columns", "Date received (dd/mm/yyyy)", "");
+  EXPECT_EQ(office.read(kDatedReceipts), "[receipt.confirm AO-0000001 10.00]\n");
+  EXPECT_THAT(office.file().notices, ::testing::ElementsAre(::testing::HasSubstr("fits no field")));
   office.read(kDatedReceipts);
   EXPECT_THAT(office.file().notices, ::testing::IsEmpty());
   const Digest journal = office.file().digest;

@@ -157,7 +157,7 @@ TEST(Register, EmptyCellsBelowFullOnesAreAskedAbout) {
   const std::string text =
       "Certificate number,Date of issue,Destination,Carats,Value,Parcels,HS code\n"
       "BW-0000001,2026-12-01,IN,1,5,1,710231\nBW-0000002,,IN,2,9,1,710231\n";
-  EXPECT_THAT(read(text), HasSubstr("?? empty Date of issue: empty_cells"));
+  EXPECT_THAT(read(text), HasSubstr("?? empty Date of issue: empty_dates"));
   RegisterMap known;
   known.empty["Date of issue"] = "above";
   EXPECT_THAT(read(text, known), HasSubstr("BW-0000002 IN 2.00ct $9.00 1 710231:2.00 of 2026-12-01"));

@@ -72,7 +72,8 @@ TEST_F(StockSheets, AMonthlySheetNeedsNoAnswerInAnyLanguage) {
 TEST_F(StockSheets, APolishedWeightIsNeverWrittenOff) {
   for (const std::string heading : {"Polished carats", "Carats (polished)", "Weight after polishing", "Yield (ct)"}) {
     const std::string sheet = "Date,Reason," + heading + "\n2027-03-31,polished,4.00 ct\n";
-    EXPECT_THAT(office_.read(sheet), StartsWith("! 2 carats\n?? columns " + heading));
+    EXPECT_EQ(office_.read(sheet), "! 2 carats\n");
+    EXPECT_THAT(office_.file().notices, ElementsAre(HasSubstr(heading)));
     office_.answer("columns", heading, "carats");
     EXPECT_THAT(office_.read(sheet), StartsWith("! 2 carats\n"));
   }

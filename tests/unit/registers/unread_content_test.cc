@@ -32,7 +32,7 @@ TEST(UnreadColumns, AreAskedAboutOnceAndStayDismissed) {
   EXPECT_EQ(office.read(with_column("Remarks", "urgent", "")), kEvents + "?? columns Remarks: unread_column\n");
   EXPECT_THAT(office.read(with_column("Remarks", "urgent", "")), HasSubstr("??")) << "reading again is no answer";
   office.answer("columns", "Remarks", "");
-  EXPECT_EQ(office.read(with_column("Remarks", "cancelled", "EUR")), kEvents);
+  EXPECT_EQ(office.read(with_column("Remarks", "by air", "fee paid")), kEvents);
   EXPECT_EQ(office.read("Officer," + kHead + ",Remarks\nA," + kFirstRow + ",x\nB," + kSecondRow + ",y\n"),
             kEvents + "?? columns Officer: unread_column\n?? columns Remarks: unread_column\n");
   EXPECT_EQ(office.file().reading->questions.back().suggested, "");
@@ -263,7 +263,9 @@ TEST(HeadingRows, ASecondRowIsPartOfTheHeadings) {
   const std::string text =
       "Certificate No,Destination,Carats,Value,,Parcels,HS "
       "code\n,,,BWP,US$,,\nBW-0000001,IN,134.52,141869.07,10508.82,1,710231\n";
-  EXPECT_EQ(Office().read(text), kFirstEvent + "?? columns Value BWP: unread_column\n");
+  Office office;
+  EXPECT_EQ(office.read(text), kFirstEvent);
+  EXPECT_THAT(office.file().notices, testing::ElementsAre(HasSubstr("\"Value BWP\"")));
   EXPECT_THAT(Office().read(kHead + "\n,,g,EUR,,\n" + kFirstRow),
               AllOf(HasSubstr("?? columns Carats g: other_unit"), HasSubstr("?? columns Value EUR: other_unit")));
   EXPECT_EQ(Office().read(kHead + "\n,,ct,US$,,\n" + kFirstRow), kFirstEvent);
@@ -291,16 +293,17 @@ TEST(OtherSheets, AreChosenOrDismissed) {
   const std::string events = "event,number\ncert.arrive,BW-0000001\n";
   EXPECT_THAT(Office().read(workbook_of("#January\n" + events + "#February\n" + events)), HasSubstr("several_sheets"));
   Office office;
-  const std::string book = workbook_of("#hidden Old\n" + kTable + "#Register\n" + kTable + "#Empty\n#Notes\nSee file");
-  EXPECT_EQ(office.read(book), kEvents + "?? sheets Old: other_sheet\n?? sheets Notes: other_sheet\n");
+  const std::string book =
+      workbook_of("#hidden Void\n" + kTable + "#Register\n" + kTable + "#Empty\n#Seized\nSee file");
+  EXPECT_EQ(office.read(book), kEvents + "?? sheets Void: other_sheet\n?? sheets Seized: other_sheet\n");
   EXPECT_EQ(office.file().sheet, "Register");
-  office.answer("sheets", "Old", "ignore");
-  office.answer("sheets", "Notes", "ignore");
+  office.answer("sheets", "Void", "ignore");
+  office.answer("sheets", "Seized", "ignore");
   EXPECT_EQ(office.read(book), kEvents);
   Office chooser;
   chooser.options.source.sheet = "Register";
   EXPECT_EQ(chooser.read(book), kEvents);
-  EXPECT_THAT(chooser.file().notices, testing::ElementsAre(HasSubstr("\"Old\", \"Notes\"")));
+  EXPECT_THAT(chooser.file().notices, testing::ElementsAre(HasSubstr("\"Void\", \"Seized\"")));
 }
 
 TEST(JoinedRows, ARowThatLacksOnlyItsNumberIsAskedAbout) {
@@ -331,7 +334,7 @@ TEST(Questions, AreAskedAllAtOnce) {
   office.lists_missing_fields = true;
   EXPECT_THAT(
       office.read(workbook_of("#Register\nNorthern house\nCertificate No,Destination,Carats,Value,HS code,Remarks\n"
-                              "BW-0000001,ANTW,134.526,5,710231,late\n~BW-0000002,IN,1,5,710231,\n#Notes\nSee file")),
+                              "BW-0000001,ANTW,134.526,5,710231,late\n~BW-0000002,IN,1,5,710231,\n#Seized\nSee file")),
       AllOf(HasSubstr("other_sheet"), HasSubstr(": note\n"), HasSubstr("unread_column"), HasSubstr("long_amount"),
             HasSubstr("unknown_country"), HasSubstr("struck_rows"), HasSubstr("? default parcels: missing_field")));
 }

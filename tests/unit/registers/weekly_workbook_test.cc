@@ -156,8 +156,9 @@ TEST_F(WeeklyWorkbook, ARegisterOfExportsIssuesAndShips) {
   EXPECT_EQ(office_.read(kExports + "BW-0000001,2026-12-01,IN,1,5,1,710231,S1,2026-02-30\n"), "! 2 ship_date\n");
   EXPECT_EQ(office_.read(kExports + kShipped + kUnshipped + kShipped),
             "! 2 number\n" + kSecondIssue + "! 4 number\n- 3 no_shipment\n");
-  EXPECT_THAT(office_.read(kExports + kShipped + "BW-0000001,,,2,6,,710221,S1;S2,2026-12-02\n"),
-              HasSubstr("[cert.ship BW-0000001 S1S2 2026-12-02]"));
+  EXPECT_THAT(
+      office_.read(kExports + kShipped + "BW-0000001,,,2,6,,710221,S2,2026-12-02\nBW-0000001,,,3,7,,710210,S1,\n"),
+      HasSubstr("[cert.ship BW-0000001 S1S2 2026-12-02]"));
   EXPECT_EQ(office_.read(kExports + kShipped + "BW-0000001,,,2,6,,710221,,2026-12-03\n"), "! 2 ship_date\n+ 2 3\n");
   office_.options.rules_version = kFirstRulesVersion;
   EXPECT_THAT(office_.read(sheet), HasSubstr(kShipment)) << "the version is unknown while the nodes are offline";
