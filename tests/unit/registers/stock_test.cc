@@ -131,10 +131,9 @@ TEST_F(StockSheets, OnlyReexportsWithoutSourcesAreAllocatedAfterAnAnswer) {
 
 TEST_F(StockSheets, AnUnreadColumnOfSourcesPreventsAllocation) {
   const std::string sheet = "Certificate number,Basis,Carats,Came in on\nBW-0000001,re-export,1,AO-0000123 (1 ct)\n";
-  EXPECT_THAT(office_.read(sheet), HasSubstr("?? columns Came in on"));
+  office_.read(sheet);
+  EXPECT_THAT(office_.file().notices, ElementsAre(HasSubstr("\"Came in on\"")));
   office_.answer("rows", "without sources", "allocate");
-  office_.answer("columns", "Came in on", "");
-  office_.answer("ignored", "Came in on", "any text");
   EXPECT_EQ(office_.read(sheet), "! 2 sources\n");
 }
 
