@@ -20,7 +20,7 @@ import {findOnlyOnLedger} from './register_history';
 import {columnMapping, FieldsByName, questionForm, refusedFields} from './register_questions';
 import {Answer, emptyRegister, isStatistics, Reading, Register, Request, SavedFile} from './register_reading';
 import {reviewRegister} from './register_review';
-import {dryRunRows, isPossibleEdit, Row} from './register_rows';
+import {dryRunRows, isChanged, isPossibleEdit, Row} from './register_rows';
 import {CheckedRegister, fileSummary, fileTitle} from './register_summary';
 import {loadVocabulary} from './register_values';
 
@@ -130,7 +130,9 @@ class RegisterImport {
   private show(reading: Reading, fields: FieldsByName, checked: CheckedRegister|undefined, isAdjusting: boolean): void {
     const {table} = reading;
     const names = this.participants.map(({name}) => String(name));
-    const needed = checked && table?.event && !isStatistics(table.event) ? refusedFields(table, checked.rows) : [];
+    // A default value is no remedy for a row that differs from the ledger.
+    const refused = checked?.rows.filter((row) => !isChanged(row)) ?? [];
+    const needed = table?.event && !isStatistics(table.event) ? refusedFields(table, refused) : [];
     const review = () => checked && reviewRegister(this.ledger, checked, (result) => replace(this.element, result));
     // Without an answer, the rows that a question concerns stay faulty, and the others can be signed.
     const answer = async (answers: Answer[]) =>

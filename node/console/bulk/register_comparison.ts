@@ -43,67 +43,49 @@ const withdrawnRows = ({table}: Reading) =>
     table?.left_out.flatMap(({line, why, still_counts: warning}) => warning ? [{line, why, warning}] : []) ?? [];
 
 /// Returns the columns that describe an entry. It omits those that are empty in all of `entries`.
-function entryColumns<Entry extends RegisterEntry>(
-    entries: Entry[], {countries, companyOf}: Vocabulary): Column<Entry>[] {
-  const columns: [keyof RegisterEntry, Column<Entry>][] = [
-    ['partner', {label: translate('list_country'), cell: ({partner}) => countries.get(partner) ?? partner}],
-    [
-      'trader',
-      {label: translate('list_company'), cell: ({trader}) => trader && h('bdi', {}, companyOf(trader) || trader)}
-    ],
-    ['date', {label: translate('list_date'), cell: ({date}) => date && h('span', {class: 'whole'}, day(date))}],
-    [
-      'carats', {
-        label: translate('list_weight'),
-        isNumber: true,
-        cell: ({carats}) => Number(carats) ? amount(Number(hundredths(carats))) : null
-      }
-    ]
+function entryColumns(entries: RegisterEntry[], {countries, companyOf}: Vocabulary): Column<RegisterEntry>[] {
+  const weight = ({carats}: RegisterEntry) => Number(carats) > 0 ? amount(Number(hundredths(carats))) : '';
+  const columns: Column<RegisterEntry>[] = [
+    {label: translate('list_country'), cell: ({partner}) => countries.get(partner) ?? partner},
+    {label: translate('list_company'), cell: ({trader}) => trader && h('bdi', {}, companyOf(trader) || trader)},
+    {label: translate('list_date'), cell: ({date}) => date && h('span', {class: 'whole'}, day(date))},
+    {label: translate('list_weight'), cell: weight, isNumber: true}
   ];
-  return columns.filter(([key]) => entries.some((entry) => entry[key])).map(([, column]) => column);
+  return columns.filter(({cell}) => entries.some(cell));
 }
 
 /// Lists the entries that the file lacks, on request.
-function missingList({reading, vocabulary}: CheckedRegister): Child {
-  const missing = reading.missing_entries ?? [];
-  const table = (some: RegisterEntry[]) => dataTable(
-      [
-        {label: subjectLabel(some[0] as Subject), cell: subjectLink, isUnlabelled: true},
-        ...entryColumns(some, vocabulary)
-      ],
-      some);
-  if (missing.length === 0) return null;
+function missingList(missing: RegisterEntry[], vocabulary: Vocabulary): Child {
+  if (!missing[0]) return null;
+  const subject = {label: subjectLabel(missing[0]), cell: subjectLink, isUnlabelled: true};
   return h(
       'details', {class: 'missing-entries'},
       h('summary', {class: 'pad'}, translateCount('register_missing_list', missing.length)),
-      padded(h('p', {}, translate('register_missing_text'))), shortened(missing, table));
+      padded(h('p', {}, translate('register_missing_text'))),
+      shortened(missing, (some) => dataTable([subject, ...entryColumns(some, vocabulary)], some)));
 }
 
 /// Renders how many rows are new, unchanged and changed, and how many entries the file lacks.
-export function countsCard(register: CheckedRegister): HTMLElement {
-  const {rows, reading} = register;
+export function countsCard({rows, reading, vocabulary}: CheckedRegister): HTMLElement {
   const withdrawn = new Set(withdrawnRows(reading).map(({line}) => line));
   const stated = rows.filter(({line}) => !withdrawn.has(line));
   const unchanged = stated.filter(({onLedger}) => onLedger);
   const changed = stated.filter(isChanged).length + withdrawn.size;
   const added = stated.filter((row) => row.plan && !row.onLedger && !isChanged(row)).length;
   const ready = openRows(rows).length;
-  const missing = reading.missing_entries?.length;
+  const missing = reading.missing_entries;
+  const split = translate('register_new_note', {ready: count(ready), omitted: count(added - ready)});
+  const known = [translate('register_unchanged_note'), h('div', {}, printLink(unchanged))];
+  const lacked = missing ? count(missing.length) : translate('register_missing_unchecked');
   const figures = [
-    figure(
-        'register_new', count(added),
-        added > ready ? translate('register_new_note', {ready: count(ready), omitted: count(added - ready)}) : null),
-    figure(
-        'register_unchanged', count(unchanged.length),
-        [translate('register_unchanged_note'), h('br'), printLink(unchanged)]),
-    figure('register_changed_rows', count(changed), changed > 0 ? translate('register_changed_note') : null),
-    isStatistics(reading.table?.event) ?
-        null :
-        figure(
-            'register_missing', missing === undefined ? translate('register_missing_unchecked') : count(missing),
-            missing ? translate('register_missing_note') : null)
+    figure('register_new', count(added), added > ready ? split : null),
+    figure('register_unchanged', count(unchanged.length), known),
+    figure('register_changed_rows', count(changed), changed > 0 ? translate('register_changed_note') : null)
   ];
-  return h('section', {class: 'card comparison'}, h('dl', {class: 'stats'}, figures), missingList(register));
+  if (!isStatistics(reading.table?.event))
+    figures.push(figure('register_missing', lacked, missing?.length ? translate('register_missing_note') : null));
+  const list = missingList(missing ?? [], vocabulary);
+  return h('section', {class: 'card comparison'}, h('dl', {class: 'stats'}, figures), list);
 }
 
 /// Renders one box that asks about `rows`, with each row above the entry that it resembles.
@@ -121,20 +103,16 @@ function editsBox(ledger: Ledger, rows: Row[], vocabulary: Vocabulary, answer: A
       h('button', {type: 'button', click: () => answer(some, true)}, text);
   const place = ({isInFile, row: {line}}: Side) =>
       h('b', {}, isInFile ? translate('register_in_file_line', {line}) : translate('register_on_ledger'));
-  const columns: Column<Side>[] = [
-    {label: translate('register_source'), cell: place, isUnlabelled: true}, {
-      label: subjectLabel(entry),
-      cell: (side) => side.isInFile ? h('bdi', {class: 'identifier'}, side.id) : subjectLink(side)
-    },
-    ...entryColumns(sides, vocabulary)
-  ];
+  const subject = (side: Side) => side.isInFile ? h('bdi', {class: 'identifier'}, side.id) : subjectLink(side);
+  const ownAnswer = (side: Side) => side.isInFile ? different([side.row]) : same(side);
   const isSingle = rows.length === 1;
-  if (!isSingle)
-    columns.push({
-      label: translate('register_your_answer'),
-      cell: (side) => side.isInFile ? different([side.row]) : same(side),
-      isUnlabelled: true
-    });
+  const columns: Column<Side>[] = [
+    {label: translate('register_source'), cell: place, isUnlabelled: true},
+    {label: subjectLabel(entry), cell: subject},
+    ...entryColumns(sides, vocabulary),
+    ...isSingle ? [] : [{label: translate('register_your_answer'), cell: ownAnswer, isUnlabelled: true}],
+  ];
+  const forAll = isSingle ? undefined : translate('register_different_all', {count: count(rows.length)});
   const choice = (control: Child, effect: string) => h('div', {}, control, h('small', {}, effect));
   const title = isSingle ? translate(`register_edit_${kind}`, {line: stated.row.line, id: entry.id}) :
                            translate('register_edits', {count: count(rows.length)});
@@ -143,10 +121,7 @@ function editsBox(ledger: Ledger, rows: Row[], vocabulary: Vocabulary, answer: A
       alertBox('attention', h('h2', {}, withWholeIds(title)), h('p', {}, translate('register_edit_text'))),
       dataTable(columns, sides),
       h('footer', {class: 'row noprint'}, isSingle ? choice(same(entry), translate('register_same_text')) : null,
-        choice(
-            isSingle ? different(rows) :
-                       different(rows, translate('register_different_all', {count: count(rows.length)})),
-            translate('register_different_text'))));
+        choice(different(rows, forAll), translate('register_different_text'))));
 }
 
 /// Asks about each possible edit, and lists the answered ones that are not signed yet.

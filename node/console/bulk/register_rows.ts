@@ -46,7 +46,8 @@ export function twoEventText(
   return translate(source.shipment ? `${key}_export` : key);
 }
 
-export const isChanged = ({plan}: Row) => plan?.class === 'changed';
+/// A node of release 0.5.0 reports only the differences.
+export const isChanged = ({plan}: Row) => plan?.class === 'changed' || Boolean(plan?.differences);
 export const isPossibleEdit = ({plan}: Row) => plan?.why === 'possible_edit';
 export const isLate = ({plan}: Row) => plan?.late === true;
 
@@ -158,12 +159,23 @@ async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed)
 async function applyExport(check: EncryptionCheck, row: Row, issue: Completed, shipment: Completed): Promise<void> {
   if (shipment.onLedger || obstacleTo(issue)) return applyPlan(check, row, issue);
   if (!issue.onLedger) {
-    const late = issue.plan?.late || (shipment.plan?.late && !obstacleTo(shipment));
-    return applyPlan(check, row, {...shipment, record: issue, plan: {...issue.plan as RowPlan, late: Boolean(late)}});
+    const late = Boolean(issue.plan?.late || (shipment.plan?.late && !obstacleTo(shipment)));
+    await applyPlan(check, row, {...shipment, record: issue, plan: {...issue.plan as RowPlan, late}});
+    const {concerns} = issue.assessment;
+    const further = shipment.assessment.concerns.filter(({code}) => !concerns.some((one) => one.code === code));
+    row.assessment = {...issue.assessment, concerns: [...concerns, ...row.isOnlyRecorded ? [] : further]};
+    return;
   }
   const plan = {...issue.plan, ...shipment.plan as RowPlan, values: {...issue.plan?.values, ...shipment.plan?.values}};
   await applyPlan(check, row, {...shipment, plan, warnings: [...issue.warnings, ...shipment.warnings]});
   if (row.fault) row.wasRecorded = true;
+}
+
+/// Leaves a possible edit out if the node has ignored its match, as release 0.5.0 does behind a newer local console.
+function holdUnjudgedEdit(row: Row): void {
+  const {plan, source: {match, isDifferent}} = row;
+  if (plan?.class || !match?.resembles || isDifferent || openRows([row]).length === 0) return;
+  Object.assign(row, {plan: {step: 'reject', why: 'possible_edit'}, fault: translate('register_edit_text')});
 }
 
 const linesOf = ({source}: Row) => source.shipment ? [source, source.shipment] : [source];
@@ -211,9 +223,10 @@ export async function dryRunRows(
     const options =
         way === 'register' ? {rows: sent.map((line) => detailsOf(ledger, line)), lateCause} : {isBatch: true};
     const completed = await complete(ledger, sent.map(({event}) => event), {...options, isDryRun: true});
-    await forEachConcurrently(some, (row) => {
+    await forEachConcurrently(some, async (row) => {
       const [first, shipment] = linesOf(row).map((line) => completed[sent.indexOf(line)]) as [Completed, Completed?];
-      return shipment ? applyExport(check, row, first, shipment) : applyPlan(check, row, first);
+      await (shipment ? applyExport(check, row, first, shipment) : applyPlan(check, row, first));
+      holdUnjudgedEdit(row);
     });
     onProgress?.(done += some.length);
   };

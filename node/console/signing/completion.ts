@@ -84,7 +84,7 @@ type CompletedJson = Omit<api.CompletedEvent, 'record'|'event'|'plaintext'|'conc
 export const requestBytesMax = 100 * 1024;
 export const requestEventsMax = 250;
 
-/// Lets the rules accept late rows before the user has given a reason. It never becomes part of an event here.
+/// Lets the rules accept late rows before the user has given a reason. No event or concern here gets it.
 const lateCauseStandIn = 'to be given';
 
 /// What a request tells the node besides its events.
@@ -149,6 +149,8 @@ function completedFrom(sent: Fields, response: CompletedJson, row?: RowDetails, 
   const typed = row ? rowEventOf(sent, response, lateCause) : sent;
   const {event = {}, plaintext = event, seed, dropped, filled = [], doubts = [], stops = [], refusal} = response;
   const value = event[valueField] as Fields | undefined;
+  for (const {values} of response.concerns ?? [])
+    if (values['cause'] === lateCauseStandIn) delete values['cause'];
   const warnings = doubts.filter(({level}) => !level).map(warningFrom);
   return {
     typed,

@@ -137,7 +137,9 @@ function signButton(
     replace(status, translate('sending'));
     const stay = (why: HTMLElement) => {
       replace(problem, why);
-      for (const control of controls) control.disabled = false;
+      // A retry resends the signed bytes, so a later change to the input would have no effect.
+      const fixed = signing.mayBeRecorded() ? signing.input?.element : undefined;
+      for (const control of controls) control.disabled = fixed?.contains(control) ?? false;
       problem.focus();
     };
     try {

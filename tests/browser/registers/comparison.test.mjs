@@ -89,7 +89,7 @@ test('an edited register shows its changed rows, its missing entries and a possi
   assert.doesNotMatch(text, /will not be signed|Your office made these entries/);
   assert.deepEqual(
       (await cellsIn(browser, '.changed-rows tbody tr')).map((cells) => cells.map((one) => one.split('\n')[0])), [
-        ['3', 'AO-0000102-IN', 'Carats', '120.37', '102.37', 'Correct a mistake'],
+        ['3', 'AO-0000102-IN', 'Carats on the certificate', '120.37', '102.37', 'Correct a mistake'],
         ['5', 'AO-0000104-IN', 'Status', 'Skipped', 'Still counts', 'Correct a mistake']
       ]);
   assert.equal(
@@ -118,6 +118,23 @@ test('the comparison is accessible, also on a phone and in Arabic', {skip}, asyn
 test('missing entries that the node cannot list are not shown as 0', async () => {
   await changeResponse('/v1/register', (reading) => ({...reading, missing_entries: null}));
   assert.equal(await review(...edited), '3 1 2 Not checked');
+});
+
+test('a possible edit is left out even if an older node ignores the match', async () => {
+  await browser.run(() => {
+    const ask = fetch;
+    window.fetch = async (path, request) => {
+      if (path !== '/v1/complete') return ask(path, request);
+      window.fetch = ask;
+      const body = JSON.parse(new TextDecoder().decode(request.body));
+      for (const row of body.rows) delete row.match;
+      const {events} = await (await ask(path, {...request, body: JSON.stringify(body)})).json();
+      for (const {plan} of events) delete plan.class;
+      return Response.json({events});
+    };
+  });
+  await review(...edited);
+  assert.match(await browser.text(), /Is line 4 the same shipment[^]*Sign 2 receipts/);
 });
 
 test('one reason goes only to the late rows, and an unanswered row is never signed', async () => {

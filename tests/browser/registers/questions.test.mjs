@@ -85,6 +85,7 @@ const samples = {
       'Clerk,Decision,Visa,Measure,Stamped', 'Rao,Fee paid,cancelled,grams,2020-01-20',
       'Shah,Fee paid,,grams,2020-01-21'),
   'changed_column': exportsWith('Clerk,Decision,Visa,Measure,Stamped', 'Rao,Referred,,,'),
+  'alarming_remark': exportsWith('Clerk,Decision,Visa,Measure,Stamped', 'Detained,,,,'),
   'unknown_choice unknown_company foreign_company either_day':
       exportsWith('Basis,Exporting trader,Importing trader,Date of issue', 'dug up,Sample Ltd,Mock NV,01/02/2020'),
   'ambiguous_company': exportsWith('Exporting trader', 'Twin Gems'),
@@ -103,6 +104,7 @@ const samples = {
   ],
   'row_without_number text_in_column': [headings, row(1), ',,Angola,,,,', row(2), ',BW,IN,5.00,50.00,1,710231', row(3)],
   'second_table': [headings, row(1), '', 'Certificate number,Origin,Destination,Value,Weight,Parcels,HS code', row(2)],
+  'empty_dates': ['Certificate,Date of receipt,Carats received,Parcels', 'BW-0000001,,1.00,1'],
   'received_weight': ['Certificate,Date of receipt,Carats,Weight (ct)', 'BW-0000001,2020-01-20,1.00,2.00'],
   'empty_measurement': ['Certificate,Carats received,Parcels', 'BW-0000001,1.00,1', 'BW-0000002,2.00,'],
   'hidden_rows struck_rows other_dollar comment other_sheet turned_days': {
