@@ -67,7 +67,7 @@ foreach(script IN ITEMS
     operations/mirror operations/monitor operations/reload operations/setup_command operations/web_proxy
     private_data/losses private_data/mishaps reading/workbook
     submitting/company_names submitting/corrections submitting/paper_history submitting/restrictions
-    submitting/ways_in)
+    submitting/ways_in submitting/weekly_import)
   kimberlite_script_test(${script})
 endforeach()
 kimberlite_script_test(confidential/commands confidential_commands)

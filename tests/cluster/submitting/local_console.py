@@ -66,12 +66,15 @@ class Console:
         """Returns the first fields of an access token or an envelope."""
         return message((1, bytes.fromhex(status["chain_id"])), (2, self.user["party"].encode()))
 
-    def call(self, target, body=None, with_session=True, url=None):
-        """Makes a request as the pages do, with an access token for the node that the console has selected."""
+    def authorization(self):
+        """Returns a header with an access token, valid for a minute, for the node that the console has selected."""
         status = request(self.url + "/v1/status")[1]
         token = self.header(status) + message((3, status["participant"].encode()), (4, int(time.time() + 60) * 1000))
-        headers = {"Authorization": "Bearer " + base64.b64encode(self.signed(b"read-pass", token)).decode()}
-        return request((url or self.url) + target, body, headers | (self.session if with_session else {}))
+        return {"Authorization": "Bearer " + base64.b64encode(self.signed(b"read-pass", token)).decode()}
+
+    def call(self, target, body=None, with_session=True, url=None):
+        """Makes a request as the pages do."""
+        return request((url or self.url) + target, body, self.authorization() | (self.session if with_session else {}))
 
     def completion(self, *events):
         day = datetime.datetime.now(datetime.timezone.utc).date().isoformat()
