@@ -9,7 +9,6 @@
 #include "cli/terminal/table.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
-#include "proto/base/json_object.h"
 #include "proto/base/printable.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"
@@ -69,19 +68,14 @@ void HistoryReport::find_missing(const prepare::TableLookup& tables) {
 
 bool HistoryReport::read_missing(const prepare::TableLookup& tables, std::string query) {
   for (int page = 0; page < kHistoryPagesMax; ++page) {
-    const auto response = tables(query);
-    if (!response || response->is_stale) return false;
-    const auto result = parse_object(response->json, "response");
-    const boost::json::value* rows = result ? result->if_contains("rows") : nullptr;
-    if (rows == nullptr || !rows->is_array()) return false;
-    for (const boost::json::value& row : rows->get_array()) {
-      if (!row.is_object()) return false;
-      const std::string id = text_at(row.get_object(), "number");
-      if (row.get_object().contains("next") && !in_file_.contains(id) &&
-          !in_file_.contains(std::string(printed_number_of(id))))
-        only_on_ledger_.push_back(row.get_object());
+    const auto listed = prepare::read_table_page(tables, query);
+    if (!listed || listed->is_stale) return false;
+    for (const boost::json::object& row : listed->rows) {
+      const std::string id = text_at(row, "number");
+      if (row.contains("next") && !in_file_.contains(id) && !in_file_.contains(std::string(printed_number_of(id))))
+        only_on_ledger_.push_back(row);
     }
-    query = text_at(*result, "next");
+    query = listed->next;
     if (query.empty()) return true;
   }
   return false;
@@ -160,10 +154,8 @@ void HistoryReport::print(std::ostream& out, bool is_dry_run) const {
            "--seal SEAL --ship-date DATE --late-cause REASON`.\n";
   Table on_ledger({"number", "partner", "issued", ">carats", "next"});
   for (const boost::json::object& row : only_on_ledger_ | std::views::take(kHistoryRowsShownMax)) {
-    const boost::json::value* weight = row.if_contains("weight_centicarats");
     on_ledger.add({text_at(row, "number"), text_at(row, "partner"), text_at(row, "issue_date"),
-                   weight != nullptr && weight->is_int64() ? format_hundredths(weight->get_int64()) : "",
-                   text_at(row, "next")});
+                   format_hundredths(prepare::figure_in(row, "weight_centicarats")), text_at(row, "next")});
   }
   print_history_table("Only on the ledger. Check whether your register has these under another number:", on_ledger,
                       only_on_ledger_.size(), out);

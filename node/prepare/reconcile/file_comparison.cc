@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <iterator>
 #include <set>
 #include <string_view>
 #include <tuple>
@@ -54,11 +55,9 @@ std::vector<std::string> resemblance_keys(const Entry& one, const Suspicion& sus
   } else if (one.action == kWriteOffAction) {
     const std::string reference = absl::StrCat(" reference ", std::string(reference_of_row_id(one.id)));
     const bool has_reference = !reference_of_row_id(one.id).empty();
-    // All rows of a monthly return have the month's last day, so that day tells nothing.
-    const bool has_own_day = month_start_of(one.day + 1) != one.day + 1;
     add_if(is_telling || (suspicion.is_later_version && has_reference), trader + weight + reference);
     add_if(is_missing || (suspicion.is_later_version && is_telling), trader + weight);
-    add_if(has_own_day || suspicion.is_only_row, trader + day + reference + one.detail);
+    add_if(has_own_day(one) || suspicion.is_only_row, trader + day + reference + one.detail);
     add_if(is_missing, weight + day);
     add_if(is_missing && has_reference, trader + reference);
     add_if(is_missing, trader + month);
@@ -70,6 +69,34 @@ std::vector<std::string> resemblance_keys(const Entry& one, const Suspicion& sus
   }
   return keys;
 }
+
+class EntriesByKey {
+ public:
+  /// REQUIRES: `entry` outlives this object.
+  void add(const Entry& entry, const std::vector<std::string>& keys) {
+    for (const std::string& key : keys) entries_[key].emplace(entry.weight_centicarats, &entry);
+  }
+
+  [[nodiscard]] bool empty() const { return entries_.empty(); }
+
+  /// Returns the entry with the nearest weight among those that have the first possible key, or null.
+  [[nodiscard]] const Entry* closest_to(const Entry& row, const std::vector<std::string>& keys) const {
+    for (const std::string& key : keys) {
+      const auto found = entries_.find(key);
+      if (found == entries_.end()) continue;
+      const auto above = found->second.lower_bound(row.weight_centicarats);
+      if (above == found->second.begin()) return above->second;
+      const auto below = std::prev(above);
+      const bool is_below_nearer =
+          above == found->second.end() || row.weight_centicarats - below->first < above->first - row.weight_centicarats;
+      return (is_below_nearer ? below : above)->second;
+    }
+    return nullptr;
+  }
+
+ private:
+  std::map<std::string, std::map<std::int64_t, const Entry*>> entries_;  ///< by key and weight
+};
 
 /// Compares the rows of one event with the ledger's entries of that kind.
 class KindComparison {
@@ -119,22 +146,26 @@ class KindComparison {
   void find_differences(bool is_later_version, FileComparison& result) {
     const bool is_only_row = rows_.size() + other_names_.size() == 1;
     std::ranges::sort(entries_, {}, [](const Entry& entry) { return std::tie(entry.day, entry.id); });
-    std::map<std::string, const Entry*> by_key;
+    EntriesByKey by_key;
     for (const Entry& entry : entries_) {
       if (entry.is_undone || is_named(entry)) continue;
       const bool is_missing = is_later_version && (offices_.empty() || offices_.contains(entry.office)) &&
                               entry.day >= month_start_of(first_day_) && month_start_of(entry.day) <= last_day_;
       if (is_missing && result.missing) result.missing->push_back(entry);
-      for (std::string& key : resemblance_keys(entry, {is_later_version, is_missing, is_only_row}))
-        by_key.emplace(std::move(key), &entry);
+      const Suspicion suspicion{is_later_version, is_missing, is_only_row};
+      by_key.add(entry, resemblance_keys(entry, suspicion));
+      // A row without a date can have that of any missing entry.
+      Entry undated = entry;
+      undated.day = 0;
+      if (is_missing) by_key.add(entry, resemblance_keys(undated, suspicion));
     }
     if (by_key.empty()) return;
     for (const FileRows::Row* row : rows_) {
       const Entry stated = row->entry().value();
       if (on_ledger_.contains(name_of(stated)) || result.matches.contains(row->key)) continue;
-      for (const std::string& key : resemblance_keys(stated, {is_later_version, true, is_only_row}))
-        if (const auto found = by_key.find(key); found != by_key.end())
-          result.matches.try_emplace(row->key, RowMatch{.resembles = *found->second});
+      if (const Entry* found =
+              by_key.closest_to(stated, resemblance_keys(stated, {is_later_version, true, is_only_row})))
+        result.matches[row->key].resembles = *found;
     }
   }
 

@@ -1,7 +1,7 @@
 #include "node/prepare/reconcile/write_off_matching.h"
 
 #include <algorithm>
-#include <cstdint>
+#include <cstddef>
 #include <map>
 #include <string_view>
 #include <tuple>
@@ -15,8 +15,10 @@
 namespace kimberlite::prepare {
 namespace {
 
-/// One equal row with another reference can be chance, but this many mark a later version of a file.
-constexpr std::size_t kTellingPairsMin = 2;
+/// This many equal rows with other references mark a later version of a file, if chance can hardly explain them.
+constexpr std::ptrdiff_t kUnlikelyPairsMin = 2;
+/// So do this many with shifted references, even if they have round weights and are dated only by month.
+constexpr std::ptrdiff_t kShiftedPairsMin = 4;
 
 struct ComparedRow : FileRows::Row {
   Entry stated;
@@ -42,13 +44,20 @@ class WriteOffMatcher {
       by_id_.emplace(entry.id, &entry);
       // An undone entry answers for a row only if no other one does.
       (entry.is_undone ? undone_ : standing_).emplace(content_of(entry), &entry);
-      ledger_references_.emplace(reference_of_row_id(entry.id));
       by_reference_.emplace(reference_part(entry.id), &entry);
     }
   }
 
   WriteOffPairs run(const std::vector<ComparedRow>& rows, const std::set<std::string>& other_ids) {
-    for (const std::string& id : other_ids) claim_id(id);
+    for (const std::string& id : other_ids) {
+      file_references_.emplace(reference_of_row_id(id));
+      claim_id(id);
+    }
+    // An office may number its write-offs anew each year, so only the references of the file's dates count.
+    const auto [first, last] = std::ranges::minmax(rows, {}, [](const ComparedRow& row) { return row.stated.day; });
+    for (const auto& [id, entry] : by_id_)
+      if (entry->day >= month_start_of(first.stated.day) && entry->day <= last.stated.day)
+        ledger_references_.emplace(reference_of_row_id(id));
     std::vector<const ComparedRow*> open;
     for (const ComparedRow& row : rows) {
       file_references_.emplace(reference_of_row_id(row.stated.id));
@@ -124,11 +133,16 @@ class WriteOffMatcher {
                            ledger_references_.contains(reference_of_row_id(row->stated.id)),
                        !is_round_weight(entry->weight_centicarats)});
     }
-    const auto signs = std::ranges::count_if(found, [](const Pair& one) { return one.is_shifted || one.is_telling; });
-    pairs_.is_later_version = has_matches_ || std::cmp_greater_equal(signs, kTellingPairsMin);
-    const bool is_renumbered = pairs_.is_later_version && std::ranges::any_of(found, &Pair::is_telling);
+    const auto is_unlikely = [](const Pair& one) {
+      return one.is_telling || (one.is_shifted && has_own_day(*one.entry));
+    };
+    pairs_.is_later_version = has_matches_ || std::ranges::count_if(found, is_unlikely) >= kUnlikelyPairsMin ||
+                              std::ranges::count_if(found, &Pair::is_shifted) >= kShiftedPairsMin;
+    const bool is_renumbered = pairs_.is_later_version && std::ranges::any_of(found, [](const Pair& one) {
+                                 return one.is_shifted && one.is_telling;
+                               });
     for (const auto& [row, entry, is_shifted, is_telling] : found)
-      if (is_renumbered && is_shifted)
+      if (is_renumbered && (is_shifted || is_telling))
         pair(*row, entry);
       else if (!entry->is_undone && (pairs_.is_later_version || (is_shifted && is_telling)))
         result_.matches[row->key].resembles = *entry;

@@ -13,6 +13,11 @@
 
 namespace kimberlite::prepare {
 
+/// All rows of a monthly return have the month's last day, so that day tells no two write-offs apart.
+inline bool has_own_day(const Entry& write_off) {
+  return month_start_of(write_off.day + 1) != write_off.day + 1;
+}
+
 struct WriteOffPairs {
   std::set<std::string> ids;  ///< Of the entries for which the file has a row.
   bool is_later_version{};    ///< True if equal rows with other references show that.

@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "node/registers/assigned_ids.h"
 #include "proto/rules_features.h"
 #include "tests/unit/cli/import/recording_imports.h"
 
@@ -126,6 +127,26 @@ TEST_F(ImportAfterCorrection, ReportsTheCorrectedRowsOfARegister) {
   enter(with_cause("correct.certificate", kPaper, R"(,"usd":"100.00")") + with_cause("correct.cancel", kPaper));
   for (const char* journal : {"", "register"})
     EXPECT_THAT(repeat(sheet, "IN", journal), testing::HasSubstr("AO-0000001-IN had the same details and was voided"));
+}
+
+TEST_F(ImportAfterCorrection, ComparesLaterDeliveries) {
+  ship_with_corrections();
+  after_reading_ = [](ImportFile& file) { registers::assign_ids(file, "IN", kNewestRulesVersion); };
+  const auto delivery = [](const std::string& carats, const std::string& more = "") {
+    return line_of("receipt.supplement", kExport, R"(,"parcels":1,"usd":"1.00","carats":")" + carats + "\"" + more);
+  };
+  const std::string first = with_cause("receipt.confirm", kExport, R"(,"carats":"5.00","usd":"50.00")");
+  const std::string dated = R"(,"receipt_date":"2007-01-10")";
+  enter(first + delivery("1.00") + delivery("2.00", dated));
+  EXPECT_EQ(repeat(first + delivery("1.00") + delivery("2.00", dated)), "");
+  EXPECT_EQ(repeat(first), "") << "a register lists only the first delivery";
+  EXPECT_THAT(repeat(receipt("4.00")), testing::HasSubstr("differs from the total received"));
+
+  EXPECT_THAT(repeat(delivery("1.00") + delivery("1.50")), testing::HasSubstr("edit of your entry BW-0000001 (2.00"));
+  EXPECT_THAT(repeat(delivery("1.90", dated)), testing::HasSubstr("edit of your entry BW-0000001 (2.00"));
+  despite_ = {"possible_edit"};
+  enter(delivery("1.90", dated));
+  EXPECT_EQ(ledger_.refused, 0);
 }
 
 TEST_F(ImportAfterCorrection, RepeatsNoCorrectionOfALicenceOrNote) {

@@ -33,12 +33,16 @@ class InterruptedBackend : public MemoryBackend {
  public:
   std::vector<SubmitResult> wait_for_results() override {
     std::vector<SubmitResult> results = MemoryBackend::wait_for_results();
-    for (SubmitResult& result : results)
+    for (SubmitResult& result : results) {
+      ++(result.verdict->refusal ? refused : accepted);
       if (verdicts_left-- <= 0) result.verdict = fail(Reason::UNAVAILABLE, "node", "offline");
+    }
     return results;
   }
 
   int verdicts_left = std::numeric_limits<int>::max();
+  int accepted = 0;
+  int refused = 0;
 };
 
 /// BW and IN are connected, and each has one office for exports and another for imports. AO is not connected.
@@ -69,13 +73,14 @@ class ImportOfRecordings : public ::testing::Test {
                                         : ImportJournal::open(path, file.digest, genesis_.chain_id).value();
     if (!journal_name.empty())
       carried_over_ = carry_over_accepted(journal, file, party, genesis_.chain_id, reading_.rules_version)->events;
-    report_ = import_lines({genesis_,
-                            wallet_,
-                            ledger_,
-                            journal,
-                            ledger_.now,
-                            {.default_actor = party, .despite = despite_, .reviewed_rows = 2}},
-                           file);
+    report_ =
+        import_lines({genesis_,
+                      wallet_,
+                      ledger_,
+                      journal,
+                      ledger_.now,
+                      {.default_actor = party, .despite = despite_, .late_cause = late_cause_, .reviewed_rows = 2}},
+                     file);
     if (report_.stopped_by) return "stopped";
     std::string result = absl::StrCat(report_.accepted, " accepted, ", report_.on_ledger + report_.resumed, " known, ",
                                       report_.recorded, " recorded, ", report_.held, " held");
@@ -133,6 +138,7 @@ class ImportOfRecordings : public ::testing::Test {
   InterruptedBackend ledger_;
   registers::ReadingOptions reading_;
   std::vector<std::string> despite_;
+  std::function<std::string()> late_cause_;
   std::function<void(ImportFile&)> after_reading_;
   ImportReport report_;
   std::uint64_t carried_over_ = 0;
