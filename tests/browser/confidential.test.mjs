@@ -158,8 +158,9 @@ test('a row whose reason has a price is left out', async () => {
 
 test('a price in the reason for late entry must be removed before any row is signed', async () => {
   const file = join(network.home, 'late.csv');
-  const row = (serial, day) => `IN-000090${serial},${day},EC,India,1${serial}.00,4321.00,1,710231`;
-  const headings = 'Certificate number,Date of issue,Destination,Origin,Carats,Value (USD),Parcels,HS code';
+  const row = (serial, day) => `IN-000090${serial},${day},EC,India,1${serial}.00,4321.00,1,710231,${day}`;
+  const headings =
+      'Certificate number,Date of issue,Destination,Origin,Carats,Value (USD),Parcels,HS code,Date shipped';
   writeFileSync(file, [headings, row(1, '2007-03-01'), row(2, '2007-03-05')].join('\n'));
   await open('import');
   await browser.chooseFile('#register', file);
@@ -168,7 +169,7 @@ test('a price in the reason for late entry must be removed before any row is sig
   assert.match(await see('The reason seems to contain a price'), /Nothing was recorded/);
   await browser.type('[name=late_cause]', 'waited for the payment');
   await browser.press('Sign 2 certificates');
-  await see('Signed 2 certificates.');
+  assert.doesNotMatch(await see('Signed 2 certificates.'), /not completed|not recorded/);
 });
 
 test('an importer confirms in a batch, and records and confirms from a register', async () => {

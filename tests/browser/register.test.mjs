@@ -53,7 +53,9 @@ async function answer(...answers) {
 
 const names =
     'Certificate number,Date of issue,Destination,Country of origin,Carats,Value in US dollars,Parcels,HS code';
-const row = (number, carats = '124.52', usd = '10508.82') => `${number},${day},EC,IN,${carats},${usd},2,710231`;
+/// A row with the weight of an earlier certificate would be a possible edit of it.
+const weightOf = (number) => (120 + number.slice(-3) / 100).toFixed(2);
+const row = (number, carats = weightOf(number), usd = '10508.82') => `${number},${day},EC,IN,${carats},${usd},2,710231`;
 
 test('a misplaced decimal point is detected in an office’s first register', async () => {
   const rows =
@@ -133,6 +135,7 @@ test('invalid rows do not block valid ones, and can be downloaded for correction
   assert.doesNotMatch(saved, /IN-0000322/);
 
   await drop('again.csv', [names, ...rows].join('\n'));
+  await browser.press('Review rows');
   assert.equal((await countsIn(browser)).unchanged, '2');
 });
 

@@ -6,7 +6,7 @@ import {afterPriceWarning} from '../forms/price_warning';
 import {mayWriteOff} from '../records/write_offs';
 import {downloadButton} from '../tables/table_view';
 import {Child, h, replace} from '../ui/dom';
-import {messageOf} from '../ui/fields';
+import {fileChooser, messageOf} from '../ui/fields';
 import {card, padded} from '../ui/layout';
 import {saveFile} from '../ui/save_file';
 import {alertBox} from '../ui/status';
@@ -203,26 +203,21 @@ async function openFile(ledger: Ledger, place: HTMLElement, files: File[]): Prom
 /// Renders the area where the user selects or drops a register. Its template is a register of exports.
 export function registerUpload(ledger: Ledger): HTMLElement {
   const place = h('div', {class: 'stack'});
-  const choose = h('label', {for: 'register', class: 'btn primary'}, translate('register_open'));
-    const open = (files: FileList|null|undefined) => {
-      if (files?.length) choose.classList.remove('primary');
-      void openFile(ledger, place, Array.from(files ?? []));
-    };
-    const change = () => {
-      open(input.files);
-      input.value = '';  // so that choosing the same file after a correction fires another change event
-    };
-    const drop = (event: Event) => {
-      event.preventDefault();
-      open((event as DragEvent).dataTransfer?.files);
-    };
-    const input: HTMLInputElement = h('input', {type: 'file', id: 'register', accept: accepted, change});
-    const template =
-        ledger.key?.exporting ? fileButton(translate('register_empty'), () => emptyRegister(ledger)) : null;
-    const hint = mayWriteOff(ledger) ? h('p', {class: 'soft'}, translate('register_text_write_offs')) : null;
-    const area =
-        h('section', {class: 'card pad stack drop', dragover: (event) => event.preventDefault(), drop},
-          h('p', {}, translate(ledger.key?.kind === 'root' ? 'register_text_statistics' : 'register_text')), hint,
-          h('div', {class: 'row acts'}, input, choose, template));
-    return h('div', {class: 'stack'}, area, place);
+  const open = (...files: File[]) => {
+    if (files.length > 0) choose.classList.remove('primary');
+    void openFile(ledger, place, files);
+  };
+  const [input, choose] =
+      fileChooser({id: 'register', accept: accepted}, translate('register_open'), open, 'btn primary');
+  const drop = (event: Event) => {
+    event.preventDefault();
+    open(...(event as DragEvent).dataTransfer?.files ?? []);
+  };
+  const template = ledger.key?.exporting ? fileButton(translate('register_empty'), () => emptyRegister(ledger)) : null;
+  const hint = mayWriteOff(ledger) ? h('p', {class: 'soft'}, translate('register_text_write_offs')) : null;
+  const area =
+      h('section', {class: 'card pad stack drop', dragover: (event) => event.preventDefault(), drop},
+        h('p', {}, translate(ledger.key?.kind === 'root' ? 'register_text_statistics' : 'register_text')), hint,
+        h('div', {class: 'row acts'}, input, choose, template));
+  return h('div', {class: 'stack'}, area, place);
 }

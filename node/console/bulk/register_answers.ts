@@ -55,9 +55,7 @@ export function answersCard(
         {label: translate('list_action'), cell: button, isUnlabelled: true}
       ],
       some);
-  const element = card(
-      translate('register_answers'),
-      [padded(h('p', {}, translate('register_answers_text'))), shortened(answers, list)]);
-  element.classList.add('remembered-answers');
-  return element;
+  return card(
+      translate('register_answers'), [padded(h('p', {}, translate('register_answers_text'))), shortened(answers, list)],
+      null, 'remembered-answers');
 }

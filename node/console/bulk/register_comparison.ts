@@ -14,7 +14,7 @@ import {Column, dataTable} from '../ui/table';
 import {amount, count, day, translate, translateCount, translateMessage} from '../words/words';
 
 import {differencesOf, faultLines} from './register_differences';
-import {lineRanges, shortened} from './register_lists';
+import {namedLines, shortened} from './register_lists';
 import {isStatistics, Reading} from './register_reading';
 import {isChanged, isCorrectable, isPossibleEdit, isUnsigned, openRows, Row} from './register_rows';
 import {isWriteOff} from './register_stock';
@@ -79,7 +79,7 @@ export function countsCard({rows, reading, vocabulary}: CheckedRegister): HTMLEl
   const lacked = missing ? count(missing.length) : translate('register_missing_unchecked');
   const figures = [
     figure('register_new', count(added), added > ready ? split : null),
-    figure('register_unchanged', count(unchanged.length), known),
+    figure('register_unchanged', count(unchanged.length), unchanged.length > 0 ? known : null),
     figure('register_changed_rows', count(changed), changed > 0 ? translate('register_changed_note') : null)
   ];
   if (!isStatistics(reading.table?.event))
@@ -103,7 +103,7 @@ function editsBox(ledger: Ledger, rows: Row[], vocabulary: Vocabulary, answer: A
       h('button', {type: 'button', click: () => answer(some, true)}, text);
   const place = ({isInFile, row: {line}}: Side) =>
       h('b', {}, isInFile ? translate('register_in_file_line', {line}) : translate('register_on_ledger'));
-  const subject = (side: Side) => side.isInFile ? h('bdi', {class: 'identifier'}, side.id) : subjectLink(side);
+  const subject = (side: Side) => side.isInFile ? String(side.row.event['number'] ?? '') : subjectLink(side);
   const ownAnswer = (side: Side) => side.isInFile ? different([side.row]) : same(side);
   const isSingle = rows.length === 1;
   const columns: Column<Side>[] = [
@@ -135,7 +135,7 @@ export function editQuestions(ledger: Ledger, {rows, vocabulary}: CheckedRegiste
     asked.length > separateQuestionsMax ? shortened(asked, box) : asked.map((row) => box([row])),
     answered.length > 0 ?
         alertBox(
-            'progress', translate('register_answered', {lines: lineRanges(answered.map(({line}) => line))}), ' ',
+            'progress', translate('register_answered', {lines: namedLines(answered.map(({line}) => line))}), ' ',
             forget) :
         null
   ];
@@ -203,9 +203,7 @@ export function changedCard(ledger: Ledger, register: CheckedRegister): Child {
     translateCount('register_changed_title', new Set(changes.map(({line}) => line)).size),
     h('small', {}, translate('register_changed_text'))
   ];
-  const element = card(
+  return card(
       title, shortened(changes, (some) => dataTable(columns, some)),
-      rows.some(isChanged) ? register.saveFaults() : null);
-  element.classList.add('changed-rows');
-  return element;
+      rows.some(isChanged) ? register.saveFaults() : null, 'changed-rows');
 }

@@ -8,7 +8,7 @@ import {card, facts, padded} from '../ui/layout';
 import {dataTable} from '../ui/table';
 import {amount, count, day, translate} from '../words/words';
 
-import {lineRanges, shortened} from './register_lists';
+import {namedLines, shortened} from './register_lists';
 import {openRows, Row} from './register_rows';
 
 /// The row that issues a certificate already counts for its shipment.
@@ -64,9 +64,7 @@ export function historyCard(ledger: Ledger, rows: Row[], onlyOnLedger: string[]|
   if (compared.length === 0) return null;
   const linesThatAre = (result: string) => {
     const lines = compared.filter(({plan}) => plan?.before_connecting === result).map(({line}) => line);
-    const ranges = lineRanges(lines);
-    const where = translate(lines.length === 1 ? 'register_line' : 'register_lines', {line: ranges, lines: ranges});
-    return count(lines.length) + (ranges ? ` (${where})` : '');
+    return count(lines.length) + (lines.length > 0 ? ` (${namedLines(lines)})` : '');
   };
   const attests = openRows(compared).some(({plan}) => plan?.step === 'attest');
   const hasReceipts = compared.some(({plan}) => plan?.why === 'receipt_recorded');
@@ -78,7 +76,7 @@ export function historyCard(ledger: Ledger, rows: Row[], onlyOnLedger: string[]|
         shortened(onlyOnLedger, (some) => h('p', {class: 'row'}, some.map(certificateLink)))
       ] :
       null;
-  const element = card(translate('table_of_before_connecting'), [
+  const content = [
     facts([
       [translate('register_history_matching'), linesThatAre('matching')],
       [translate('register_history_differing'), linesThatAre('differing')],
@@ -93,7 +91,6 @@ export function historyCard(ledger: Ledger, rows: Row[], onlyOnLedger: string[]|
           link(
               tablePage('before_connecting', {participant: ledger.key?.party ?? ''}),
               translate('register_history_all'))))
-  ]);
-  element.classList.add('paper-history');
-  return element;
+  ];
+  return card(translate('table_of_before_connecting'), content, null, 'paper-history');
 }

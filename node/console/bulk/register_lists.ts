@@ -54,3 +54,8 @@ export function lineRanges(lines: number[]): string {
   }
   return ranges.map(([first, last]) => first === last ? first : `${first}–${last}`).join(', ');
 }
+
+/// Like lineRanges(), as in "Line 2" or "Lines 2–5, 9".
+export const namedLines = (lines: number[]) => lines.length === 1 ?
+    translate('register_line', {line: String(lines[0])}) :
+    translate('register_lines', {lines: lineRanges(lines)});

@@ -72,11 +72,10 @@ export function namesCard(ledger: Ledger, rows: Row[], office: CompanyNames): Ch
   const {foreign} = mergedNames(named.filter(isRecorded).map(namesOf));
   const saving = h('div');
   if (openRows(rows).length === 0) saving.append(saveButton(ledger, rows, 'register_names_save', saving));
-  const element = card(translate('register_names'), [
+  const content = [
     padded(h('p', {}, translate('register_names_text')), saving),
     nameTable('trader_id_label', companies, ({trader}) => trader, office),
     nameTable('list_certificate', foreign, ({number}) => number, office)
-  ]);
-  element.classList.add('office-names');
-  return element;
+  ];
+  return card(translate('register_names'), content, null, 'office-names');
 }

@@ -16,7 +16,7 @@ import {changedCard, countsCard, editQuestions} from './register_comparison';
 import {decisionButton} from './register_decision';
 import {faultLines} from './register_differences';
 import {historyCard, undrawnCard} from './register_history';
-import {lineRanges, shortened, shownMax} from './register_lists';
+import {namedLines, shortened, shownMax} from './register_lists';
 import {namesCard, saveNames} from './register_names';
 import {rowsOverview} from './register_overview';
 import {isStatistics, Reading} from './register_reading';
@@ -102,7 +102,7 @@ function lateCauseInput(register: CheckedRegister): SigningInput|undefined {
   const input = () => register.lateCause = control.value.trim();
   const control: HTMLInputElement =
       h('input', {name: 'late_cause', value: register.lateCause, required: true, dir: 'auto', input});
-  const hint = translateCount('register_late_hint', lines.length, {lines: lineRanges(lines)});
+  const hint = translate('register_late_hint', {lines: namedLines(lines)});
   return {
     element: h('div', {class: 'stack late-cause'}, field(translate('field_late_cause'), control, {hint})),
     errors: () => register.lateCause ? [] : [{control, message: translate('application_reason_missing')}]
@@ -126,7 +126,7 @@ class RegisterReview {
     const unanswered = rows.filter(isPossibleEdit).map(({line}) => line);
     const signing = {
       label: translateCount(signingTexts(open)[0], open.length),
-      meaning: unanswered.length > 0 ? h('b', {}, translate('register_unanswered', {lines: lineRanges(unanswered)})) :
+      meaning: unanswered.length > 0 ? h('b', {}, translate('register_unanswered', {lines: namedLines(unanswered)})) :
                                        null,
       input: lateCauseInput(register),
       send: (progress: Progress) => this.send(place, open, progress),

@@ -4,7 +4,7 @@ import {Child, h} from '../ui/dom';
 import {amount, count, TextKey, translate, translateMessage} from '../words/words';
 
 import {headingOf} from './register_differences';
-import {eventNames, lineRanges} from './register_lists';
+import {eventNames, lineRanges, namedLines} from './register_lists';
 import {isStatistics, Reading, TableReading} from './register_reading';
 import {openRows, Row, twoEventText} from './register_rows';
 import {awaitsSources, isWriteOff} from './register_stock';
@@ -63,7 +63,7 @@ function notImported({event, joined, columns, texts, left_out: skipped}: TableRe
     line(
         'register_left_out',
         Object.entries(reasons).map(([why, lines]) => `${lineRanges(lines)} (${translateMessage('left', why, why)})`)),
-    line('register_unshipped', unshipped.length > 0 ? [lineRanges(unshipped)] : []),
+    line('register_unshipped', unshipped.length > 0 ? [namedLines(unshipped)] : []),
     line('register_joined', joined.map(({line, further}) => [line, ...further].join('+'))),
     line('register_ignored_columns', columns.filter(({field}) => field === '').map(({name}) => name)),
     line('register_ignored_texts', texts.map(({text}) => text))
@@ -99,8 +99,7 @@ export function warningsOfRows(rows: Row[]): Child[] {
   const repeated = new Map(Object.entries(lines).filter(([, some]) => some.length > repeatedWarningsMax));
   const item = (title: string, text: string) => [h('b', {}, title), ': ', text];
   return [
-    ...unchecked ? [unchecked.text] : [],
-    ...[...repeated].map(([text, some]) => item(translate('register_lines', {lines: lineRanges(some)}), text)),
+    ...unchecked ? [unchecked.text] : [], ...[...repeated].map(([text, some]) => item(namedLines(some), text)),
     ...others.filter(({text}) => !repeated.has(text)).map(({row, text}) => item(rowName(row), text))
   ];
 }

@@ -19,10 +19,10 @@ export function backLink(address: string, text: string): HTMLElement {
 }
 
 /// Renders a card with a heading. `aside` appears at the end of the heading's line. Tables, lists and alerts fill the
-/// card's width; wrap other content in padded().
-export function card(title: Child, content: Child, aside?: Child): HTMLElement {
+/// card's width; wrap other content in padded(). `style` is a further class.
+export function card(title: Child, content: Child, aside?: Child, style = ''): HTMLElement {
   return h(
-      'section', {class: 'card'},
+      'section', {class: `card ${style}`.trim()},
       h('header', {class: 'row'}, h('h2', {}, title), aside ? h('div', {class: 'end row noprint'}, aside) : null),
       content);
 }

@@ -115,7 +115,7 @@ const samples = {
       cells(`${row(3)},25/01/2020`, {0: {value: 'IN-0000003', style: 'struck'}}),
       cells(`${row(4)},25/01/2020`, {0: {value: 'IN-0000004', hidesRow: true}})
     ],
-    Notes: [['Ask the clerk']]
+    Detained: [['Ask the clerk']]
   },
   'several_sheets': {May: [cells(headings), cells(row(1))], June: [cells(headings), cells(row(2))]},
   'repeated_period empty_figures':

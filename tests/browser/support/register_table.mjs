@@ -10,9 +10,8 @@ import {cellsIn, countsIn} from './register_review.mjs';
 
 const goods = (carats, hs = '710231') => ({carats, usd: '9000.00', parcels: 2, hs: [{hs, carats, usd: '9000.00'}]});
 const by = (actor, action, more) => ({actor, action, ...more});
-const shipped = [
-  by('BW', 'cert.issue', {importer: 'IN', basis: 'production', origin: 'BW', ...goods('100.00')}), by('BW', 'cert.ship')
-];
+/// The weight of the goods in each client's copy. With equal weights, rows would be possible edits of the other copy's.
+const weights = ['130.00', '150.00'];
 const duplicate = by('AE', 'cert.second_paper', {found: 'at the airport'});
 const confirmed = by('IN', 'receipt.confirm');
 const voided = by('IN', 'cert.void_record', {cause: 'typing error'});
@@ -21,12 +20,15 @@ const voided = by('IN', 'cert.void_record', {cause: 'typing error'});
 /// `verdicts` of those rows, and the `states` of India's certificates with that number afterwards. A verdict is "sent",
 /// "known" for a row that is on the ledger already, or the text of a row that is left out: first as the command line
 /// prints it, and then as the console shows it.
-function registers(day) {
+function registers(day, weight) {
+  const shipped = [
+    by('BW', 'cert.issue', {importer: 'IN', basis: 'production', origin: 'BW', ...goods(weight)}), by('BW', 'cert.ship')
+  ];
   const recorded = (actor = 'IN', more = {}) =>
       by(actor, 'cert.record',
-         {issue_date: day, origins: ['NA'], importer_trader: `${actor}-TRADER-01`, ...goods('100.00'), ...more});
-  const arrival = ({issued = day, declared = '100.00', origin = 'NA'} = {}) =>
-      `${issued},${declared},100.00,9000.00,2,710231,${origin},IN-TRADER-01`;
+         {issue_date: day, origins: ['NA'], importer_trader: `${actor}-TRADER-01`, ...goods(weight), ...more});
+  const arrival = ({issued = day, declared = weight, origin = 'NA'} = {}) =>
+      `${issued},${declared},${weight},9000.00,2,710231,${origin},IN-TRADER-01`;
   const arrivals = [
     {rows: [arrival()], verdicts: ['sent'], states: 'confirmed'},
     {before: [recorded()], rows: [arrival()], verdicts: ['sent'], states: 'confirmed'},
@@ -34,7 +36,7 @@ function registers(day) {
     {
       before: [recorded()],
       rows: [arrival({declared: '60.00'})],
-      verdicts: [[/^declared_carats: /, /Declared carats\s+60.00\s+100.00/]],
+      verdicts: [[/^declared_carats: /, new RegExp(`Declared carats\\s+60.00\\s+${weight}`)]],
       states: 'arrived'
     },
     {
@@ -63,7 +65,7 @@ function registers(day) {
     },
     {before: [recorded(), voided], rows: [arrival()], verdicts: [[/was voided/, /then voided/]], states: 'voided'},
     {
-      before: [recorded('IN', goods('100.00', '710221')), voided],
+      before: [recorded('IN', goods(weight, '710221')), voided],
       rows: [arrival()],
       verdicts: ['sent'],
       states: 'voided confirmed'
@@ -140,7 +142,8 @@ function registers(day) {
       prefix: 'BW',
       before: [
         ...shipped,
-        by('IN', 'receipt.confirm', {carats: '90.00', usd: '8100.00', parcels: 1, cause: 'one parcel missing'})
+        by('IN', 'receipt.confirm',
+           {carats: (weight - 10).toFixed(2), usd: '8100.00', parcels: 1, cause: 'one parcel missing'})
       ],
       rows: [event('receipt.supplement', {carats: '10.00'})],
       verdicts: ['sent'],
@@ -149,7 +152,7 @@ function registers(day) {
   ];
   const records = [{
     before: [recorded(), voided],
-    rows: [`cert.record,${day},NA,100.00,9000.00,2,710231:100.00:9000.00`],
+    rows: [`cert.record,${day},NA,${weight},9000.00,2,710231:${weight}:9000.00`],
     verdicts: [[/is void, because the correction .*-C1/, /-IN-C1.? undid or changed/]],
     states: 'voided'
   }];
@@ -233,11 +236,12 @@ export async function assertEqualVerdicts(browser, node, rowsAt) {
     await browser.visit(`http://${node}/import`);
     return importInConsole(browser, file, answers);
   };
-  const copies = [importByCommand, inConsole].flatMap((client, side) => registers(day).map((register, at) => {
-    const numberOf = ({prefix = 'NA'}, index) => `${prefix}-0${7 + side}0${at}${String(index).padStart(3, '0')}`;
-    const cases = register.cases.map((one, index) => ({...one, number: numberOf(one, index)}));
-    return {...register, cases, client, side};
-  }));
+  const copies =
+      [importByCommand, inConsole].flatMap((client, side) => registers(day, weights[side]).map((register, at) => {
+        const numberOf = ({prefix = 'NA'}, index) => `${prefix}-0${7 + side}0${at}${String(index).padStart(3, '0')}`;
+        const cases = register.cases.map((one, index) => ({...one, number: numberOf(one, index)}));
+        return {...register, cases, client, side};
+      }));
   const write = (name, lines) => {
     writeFileSync(join(network.home, name), `${lines.join('\n')}\n`);
     return join(network.home, name);

@@ -55,8 +55,8 @@ export const registerTexts = {
   register_different_write_off: 'A different write-off',
   register_different_all: 'All {count} listed rows are different',
   register_different_text: 'You sign the row too, and both entries count.',
-  register_answered: 'You answered that these lines differ from the entries that they resemble: {lines}.',
-  register_unanswered: 'Lines that are left out until you answer: {lines}.',
+  register_answered: '{lines}: You answered that these are different goods.',
+  register_unanswered: 'Left out until you answer: {lines}.',
   register_changed_title: '{count} changed rows',
   register_changed_title_one: '1 changed row',
   register_changed_text:
@@ -68,10 +68,8 @@ export const registerTexts = {
   register_skipped: 'Skipped',
   register_still_counts: 'Still counts',
   register_late: 'Late entry',
-  register_late_hint:
-      'It goes on the ledger only with the {count} late rows (lines {lines}). Other governments can read it.',
-  register_late_hint_one: 'It goes on the ledger only with the late row (line {lines}). Other governments can read it.',
-  register_unshipped: 'Issued, not shipped yet (lines):',
+  register_late_hint: 'It is recorded only with the late rows ({lines}). Other governments can read it.',
+  register_unshipped: 'Issued, not shipped yet:',
   register_records_export:
       'When you sign, each new certificate with a date of shipment is issued, and then its shipment is recorded.',
   register_records_only_export: 'When you sign, the certificate will be issued, but its shipment will not be recorded.',
