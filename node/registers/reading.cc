@@ -18,6 +18,18 @@ void SheetReading::ask(Question question, std::size_t limit) {
   if (alike < limit) questions.push_back(std::move(question));
 }
 
+void SheetReading::ask_blocking(std::string_view part, std::string_view name, std::string_view why,
+                                boost::json::object values, std::string text, std::vector<std::string> choices) {
+  ask({std::string(part), std::string(name), why, std::move(values), std::move(text), std::move(choices), true});
+}
+
+void SheetReading::ask_nonblocking(std::string_view part, std::string_view name, std::string_view why,
+                                   boost::json::object values, std::string text, std::vector<std::string> choices,
+                                   std::size_t limit) {
+  ask({std::string(part), std::string(name), why, std::move(values), std::move(text), std::move(choices), false},
+      limit);
+}
+
 std::string SheetReading::key_of_column(const std::string& label) const {
   const bool names_field = kind == SheetKind::kEvents && !map.has_column(label) && is_known_heading(label);
   return names_field ? column_key(label) : map.key_of(label);

@@ -96,6 +96,12 @@ struct SheetReading {
 
   /// Adds a question, unless it is already open or `limit` questions of its kind are.
   void ask(Question question, std::size_t limit = kQuestionsMax);
+  /// Adds a question without whose answer nothing may be signed. The arguments are the members of Question.
+  void ask_blocking(std::string_view part, std::string_view name, std::string_view why, boost::json::object values,
+                    std::string text, std::vector<std::string> choices);
+  /// Adds a question without whose answer only some rows fail.
+  void ask_nonblocking(std::string_view part, std::string_view name, std::string_view why, boost::json::object values,
+                       std::string text, std::vector<std::string> choices, std::size_t limit = kQuestionsMax);
   void skip(std::uint64_t line, std::string_view why, std::string entry = {}) {
     skipped.push_back({line, why, std::move(entry)});
   }

@@ -518,14 +518,11 @@ void settle_basis(const Table& table, const std::string& exporter, const Partici
     map.defaults.emplace("basis", "production");
     return;
   }
-  reading.ask({"default",
-               "basis",
-               "missing_field",
-               {{"field", "basis"}},
-               "Some origins are not the exporter's own. Are the rows that name no sources re-exports, or its own "
-               "production? If they differ, add a column \"Basis\".",
-               {"reexport", "production"},
-               true});
+  reading.ask_blocking(
+      "default", "basis", "missing_field", {{"field", "basis"}},
+      "Some origins are not the exporter's own. Are the rows that name no sources re-exports, or its own "
+      "production? If they differ, add a column \"Basis\".",
+      {"reexport", "production"});
 }
 
 /// Asks for the value of each required field that has no default, and that no column supplies or may yet supply.
@@ -537,13 +534,9 @@ void ask_about_missing_fields(SheetReading& reading) {
       continue;
     if (is_offered(reading.questions, key) || field_option(field).optional() || !describe_default(field).empty())
       continue;
-    reading.ask({"default",
-                 key,
-                 "missing_field",
-                 {{"field", key}},
-                 "No column has " + field_option(field).help() + ". Add such a column, or give the value for all rows.",
-                 {},
-                 false});
+    reading.ask_nonblocking(
+        "default", key, "missing_field", {{"field", key}},
+        "No column has " + field_option(field).help() + ". Add such a column, or give the value for all rows.", {});
   }
 }
 

@@ -97,14 +97,12 @@ void CompanyCells::resolve_name(const CompanyCell& cell, const std::string& name
           ? std::pair{"unknown_company", " is not the name of a company that your office has enrolled"}
           : std::pair{"foreign_company", " is a foreign trader, whose pseudonym your office's records do not have"};
   const std::string statement = quoted_excerpt(name) + problem;
-  reading_.ask(
-      {"values", name, why, std::move(values),
-       statement + ". " +
-           (refused.empty() ? ""
-                            : "The answer " + quoted_excerpt(refused) + " is not registered, and may be a name. ") +
-           "Which registered pseudonym does it stand for? Answer \"none\" if it has none.",
-       is_known ? named->second : std::vector<std::string>(), false},
-      kCompanyQuestionsMax);
+  reading_.ask_nonblocking(
+      "values", name, why, std::move(values),
+      statement + ". " +
+          (refused.empty() ? "" : "The answer " + quoted_excerpt(refused) + " is not registered, and may be a name. ") +
+          "Which registered pseudonym does it stand for? Answer \"none\" if it has none.",
+      is_known ? named->second : std::vector<std::string>(), kCompanyQuestionsMax);
   company.fault = Error{Reason::UNKNOWN_TRADER, cell.key, statement,
                         "Answer the question about it, or enter its registered pseudonym, such as BW-TRADER-01."};
 }

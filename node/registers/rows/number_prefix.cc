@@ -56,15 +56,12 @@ void add_number_prefixes(Table& table, const RegisterMap& answers, const Partici
       row.cells[column] = absl::StrCat(prefix, "-", digits);
       table.completed[{row.line, column}] = needs_answer ? ValueMark::kAnswer : ValueMark::kDerived;
     } else if (needs_answer) {
-      reading.ask({"prefix",
-                   labels[column],
-                   "no_prefix",
-                   {{"digits", digits}},
-                   absl::StrCat("The certificate number ", digits, " on line ", row.line,
-                                " has no prefix. Which two letters precede such numbers on the certificates, as in BW-",
-                                digits, "?"),
-                   {},
-                   false});
+      reading.ask_nonblocking(
+          "prefix", labels[column], "no_prefix", {{"digits", digits}},
+          absl::StrCat("The certificate number ", digits, " on line ", row.line,
+                       " has no prefix. Which two letters precede such numbers on the certificates, as in BW-", digits,
+                       "?"),
+          {});
     }
   }
 }

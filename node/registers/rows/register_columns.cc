@@ -135,15 +135,11 @@ void RegisterColumns::learn_notation(const Table& table, std::size_t column) {
   if (!is_part_key(key)) notations_[field] = known;
   const std::string example = excerpt_of(learner.first_ambiguous(*field));
   if (example.empty() || (is_day ? known.date_order : known.decimal_separator) != '\0') return;
-  reading_.ask({"notation",
-                label,
-                is_day ? "either_day" : "either_amount",
-                {{"text", example}},
-                "\"" + example + "\" can be read as two different " + (is_day ? "dates" : "amounts") +
-                    ". Which format does this column use?",
-                is_day ? std::vector<std::string>(kDateSamples.begin(), kDateSamples.begin() + 2)
-                       : std::vector<std::string>{"1234.56", "1234,56"},
-                false});
+  reading_.ask_nonblocking("notation", label, is_day ? "either_day" : "either_amount", {{"text", example}},
+                           "\"" + example + "\" can be read as two different " + (is_day ? "dates" : "amounts") +
+                               ". Which format does this column use?",
+                           is_day ? std::vector<std::string>(kDateSamples.begin(), kDateSamples.begin() + 2)
+                                  : std::vector<std::string>{"1234.56", "1234,56"});
 }
 
 /// Asks whether day and month were swapped. A spreadsheet with a US locale stores 01/12/2026 as 12 January, but leaves
@@ -160,20 +156,17 @@ void RegisterColumns::ask_about_swapped_dates(const Table& table, std::size_t co
   }
   if (example.empty()) return;
   const std::string& label = columns_[column].label;
-  std::string name = label + " (" + sha256(dates).hex().substr(0, kHashDigits) + ")";
+  const std::string name = label + " (" + sha256(dates).hex().substr(0, kHashDigits) + ")";
   const std::string_view answer = answer_in(reading_.map.swapped, name);
   traits_[column].swaps_day_and_month = answer == "swapped";
   if (!answer.empty()) return;
   const std::string other = swap_day_and_month(example);
-  reading_.ask({"swapped",
-                std::move(name),
-                "turned_days",
-                {{"column", label}, {"stored", example}, {"swapped", other}},
-                "Some dates in this column are text. The spreadsheet converted the others, and may have swapped day "
-                "and month. Answer \"correct\" if " +
-                    example + " is right, or \"swapped\" if " + other + " was meant.",
-                {"correct", "swapped"},
-                true});
+  reading_.ask_blocking(
+      "swapped", name, "turned_days", {{"column", label}, {"stored", example}, {"swapped", other}},
+      "Some dates in this column are text. The spreadsheet converted the others, and may have swapped day "
+      "and month. Answer \"correct\" if " +
+          example + " is right, or \"swapped\" if " + other + " was meant.",
+      {"correct", "swapped"});
 }
 
 void RegisterColumns::ask_about_short_dates(const Table& table, std::size_t column) {
@@ -194,13 +187,10 @@ void RegisterColumns::ask_about_short_dates(const Table& table, std::size_t colu
   if (order != '\0') return;
   std::vector<std::string> choices;
   for (const char one : orders) choices.emplace_back(kDateSamples.at(kDateOrders.find(one)));
-  reading_.ask({"notation",
-                label,
-                "either_day",
-                {{"text", example}},
-                "\"" + example + "\" has a two-digit year. In which order does this column write day, month and year?",
-                std::move(choices),
-                false});
+  reading_.ask_nonblocking(
+      "notation", label, "either_day", {{"text", example}},
+      "\"" + example + "\" has a two-digit year. In which order does this column write day, month and year?",
+      std::move(choices));
 }
 
 void RegisterColumns::ask_about_rounding(const Table& table, std::size_t column) {
@@ -211,15 +201,12 @@ void RegisterColumns::ask_about_rounding(const Table& table, std::size_t column)
     const auto long_one = long_amount(cell, traits_[column].notation, unit_of(*field));
     if (!long_one || long_one->is_noise) continue;
     const std::string example = excerpt_of(row.cells[column]);
-    return reading_.ask({"rounding",
-                         label,
-                         "long_amount",
-                         {{"text", example}, {"line", row.line}},
-                         "\"" + example + "\" on line " + std::to_string(row.line) +
-                             " has more than the two decimals that the ledger stores. Should such amounts be rounded "
-                             "to the nearest hundredth, rounded down, or rejected?",
-                         {"nearest", "down", std::string(kReject)},
-                         false});
+    return reading_.ask_nonblocking(
+        "rounding", label, "long_amount", {{"text", example}, {"line", row.line}},
+        "\"" + example + "\" on line " + std::to_string(row.line) +
+            " has more than the two decimals that the ledger stores. Should such amounts be rounded "
+            "to the nearest hundredth, rounded down, or rejected?",
+        {"nearest", "down", std::string(kReject)});
   }
 }
 

@@ -242,15 +242,12 @@ class RegisterReader {
     if (!has_own_details(row, columns_)) return true;
     const std::string_view answer = answer_in(reading_.map.rows, kRowsWithoutNumber);
     if (!answer.empty()) return answer == kJoin;
-    reading_.ask({"rows",
-                  std::string(kRowsWithoutNumber),
-                  "row_without_number",
-                  {{"line", row.line}},
-                  "Line " + std::to_string(row.line) +
-                      " has details of its own, as a certificate does, but no number. Should such rows be rejected, or "
-                      "joined to the certificate above them as further goods?",
-                  {std::string(kReject), std::string(kJoin)},
-                  true});
+    reading_.ask_blocking(
+        "rows", kRowsWithoutNumber, "row_without_number", {{"line", row.line}},
+        "Line " + std::to_string(row.line) +
+            " has details of its own, as a certificate does, but no number. Should such rows be rejected, or "
+            "joined to the certificate above them as further goods?",
+        {std::string(kReject), std::string(kJoin)});
     return false;
   }
 

@@ -59,14 +59,11 @@ void ask_about_total(std::uint64_t line, const std::string& key, const std::stri
                      SheetReading& reading) {
   if (reading.map.totals.contains(total)) return;
   const std::string shown = is_amount_key(key) ? format_hundredths(sum) : std::to_string(sum);
-  reading.ask({"totals",
-               total,
-               "total_differs",
-               {{"line", line}, {"field", key}, {"total", total}, {"sum", shown}},
-               absl::StrCat("The total of ", key, " on line ", line, " is ", total, ", but its rows add up to ", shown,
-                            ". Look for a missing or wrong row, or answer \"differs\" to import anyway."),
-               {"differs"},
-               true});
+  reading.ask_blocking(
+      "totals", total, "total_differs", {{"line", line}, {"field", key}, {"total", total}, {"sum", shown}},
+      absl::StrCat("The total of ", key, " on line ", line, " is ", total, ", but its rows add up to ", shown,
+                   ". Look for a missing or wrong row, or answer \"differs\" to import anyway."),
+      {"differs"});
 }
 
 }  // namespace kimberlite::registers

@@ -30,14 +30,10 @@ bool is_rounded_number(std::string_view number) {
 
 void ask_about_status(const Row& row, const std::string& label, const std::string& text, std::string_view why,
                       const std::string& what, SheetReading& reading) {
-  reading.ask(
-      {"status",
-       label + ": " + text,
-       why,
-       {{"column", label}, {"text", text}, {"line", row.line}},
-       "Line " + std::to_string(row.line) + " has " + what + ". Should rows with this text be skipped or imported?",
-       {std::string(kSkip), std::string(kImport)},
-       true});
+  reading.ask_blocking(
+      "status", label + ": " + text, why, {{"column", label}, {"text", text}, {"line", row.line}},
+      "Line " + std::to_string(row.line) + " has " + what + ". Should rows with this text be skipped or imported?",
+      {std::string(kSkip), std::string(kImport)});
 }
 
 bool has_cancelled_status(const Row& row, const std::string& label, const std::string& cell, SheetReading& reading) {
@@ -75,13 +71,8 @@ bool skips_such_rows(const Row& row, std::string_view rows, std::string_view why
                      SheetReading& reading) {
   const std::string_view answer = answer_in(reading.map.rows, rows);
   if (answer.empty())
-    reading.ask({"rows",
-                 std::string(rows),
-                 why,
-                 {{"line", row.line}},
-                 std::move(text),
-                 {std::string(kSkip), std::string(kImport)},
-                 true});
+    reading.ask_blocking("rows", rows, why, {{"line", row.line}}, std::move(text),
+                         {std::string(kSkip), std::string(kImport)});
   return answer != kImport;
 }
 
@@ -149,13 +140,8 @@ std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) 
 }
 
 void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading) {
-  reading.ask({"empty",
-               label,
-               "empty_cells",
-               {},
-               "Some cells in this column are empty. Do they repeat the value above, or have no value?",
-               {"above", "none"},
-               blocking});
+  const std::string text = "Some cells in this column are empty. Do they repeat the value above, or have no value?";
+  reading.ask({"empty", label, "empty_cells", {}, text, {"above", "none"}, blocking});
 }
 
 std::optional<Error> empty_date_fault(const ReadColumn& column, std::uint64_t line, SheetReading& reading) {
@@ -170,17 +156,13 @@ std::optional<Error> empty_date_fault(const ReadColumn& column, std::uint64_t li
   const bool may_be_pending = is_register && (column.key == kShipDateKey || column.key == kReceiptDateKey);
   std::vector<std::string> choices{std::string(may_be_pending ? kSkip : kReject), std::string(kToday)};
   if (is_register) choices.emplace(choices.begin() + 1, "above");
-  reading.ask({"empty",
-               column.label,
-               "empty_dates",
-               {{"line", line}},
-               absl::StrCat("Line ", line, " has no date in this column. Answer ",
-                            may_be_pending ? "\"skip\" if such goods have not left or arrived yet"
-                                           : "\"reject\" to reject such rows",
-                            is_register ? ", \"above\" to repeat the date above" : "",
-                            ", or \"today\" to give them the day of the import, also in later imports."),
-               std::move(choices),
-               true});
+  reading.ask_blocking("empty", column.label, "empty_dates", {{"line", line}},
+                       absl::StrCat("Line ", line, " has no date in this column. Answer ",
+                                    may_be_pending ? "\"skip\" if such goods have not left or arrived yet"
+                                                   : "\"reject\" to reject such rows",
+                                    is_register ? ", \"above\" to repeat the date above" : "",
+                                    ", or \"today\" to give them the day of the import, also in later imports."),
+                       std::move(choices));
   return std::nullopt;
 }
 
@@ -191,15 +173,11 @@ std::optional<Error> empty_measurement_fault(const ReadColumn& column, std::uint
   const std::string_view answer = answer_in(reading.map.empty, column.label);
   if (may_be_declared && answer == kAsDeclared) return std::nullopt;
   if (may_be_declared && answer != kReject)
-    reading.ask(
-        {"empty",
-         column.label,
-         "empty_measurement",
-         {{"line", line}},
-         "This column is empty on line " + std::to_string(line) +
-             ". Should such rows be rejected, or does an empty cell mean that you found what the certificate declares?",
-         {std::string(kReject), std::string(kAsDeclared)},
-         false});
+    reading.ask_nonblocking(
+        "empty", column.label, "empty_measurement", {{"line", line}},
+        "This column is empty on line " + std::to_string(line) +
+            ". Should such rows be rejected, or does an empty cell mean that you found what the certificate declares?",
+        {std::string(kReject), std::string(kAsDeclared)});
   return Error{Reason::BAD_AMOUNT, column.key, "the cell is empty, and no default replaces a measurement",
                "Enter the figure."};
 }
@@ -208,14 +186,9 @@ Error unknown_choice(const std::string& key, const std::string& cell, std::vecto
                      SheetReading& reading, const std::string& hint) {
   const std::string statement = quoted_excerpt(cell) + " is not one of: " + absl::StrJoin(choices, ", ");
   if (is_utf8(cell))
-    reading.ask({"values",
-                 cell,
-                 "unknown_choice",
-                 {{"field", key}},
-                 statement + ". Which of them does it stand for?" + hint,
-                 std::move(choices),
-                 false},
-                kUnknownCodesMax);
+    reading.ask_nonblocking("values", cell, "unknown_choice", {{"field", key}},
+                            statement + ". Which of them does it stand for?" + hint, std::move(choices),
+                            kUnknownCodesMax);
   return {Reason::FIELD_OUT_OF_RANGE, key, statement, "Write one of these words." + hint};
 }
 

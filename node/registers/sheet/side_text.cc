@@ -244,17 +244,14 @@ bool SideText::take_continued_cells(const Row& row, Row* above, const ContinuedC
   std::vector<std::string> choices{std::string(kIgnore)};
   if (can_join) choices.emplace(choices.begin(), kJoin);
   if (figures_in(row) == 0) choices.emplace_back(kSkipBelow);
-  reading_.ask({"notes",
-                excerpt_of(text_of_row(row)),
-                "text_in_column",
-                {{"line", row.line}, {"column", label}},
-                absl::StrCat("Line ", row.line, " has this text in the column \"", excerpt_of(label),
-                             "\", but no certificate of its own. ",
-                             can_join ? "Answer \"join\" if it continues the cell above it, or"
-                                      : "Move it to the rows that it belongs to, or answer",
-                             " \"ignore\" if it is only a note."),
-                std::move(choices),
-                true});
+  reading_.ask_blocking("notes", excerpt_of(text_of_row(row)), "text_in_column",
+                        {{"line", row.line}, {"column", label}},
+                        absl::StrCat("Line ", row.line, " has this text in the column \"", excerpt_of(label),
+                                     "\", but no certificate of its own. ",
+                                     can_join ? "Answer \"join\" if it continues the cell above it, or"
+                                              : "Move it to the rows that it belongs to, or answer",
+                                     " \"ignore\" if it is only a note."),
+                        std::move(choices));
   reading_.skip(row.line, "note");
   return true;
 }
@@ -304,15 +301,12 @@ void review_other_dollars(const Table& table, SheetReading& reading) {
     const std::string& label = labels[column];
     const std::string name = absl::StrCat(excerpt_of(label), ": ", unit);
     if (!reading.key_of_column(label).contains("usd") || reading.map.notes.contains(name)) continue;
-    reading.ask({"notes",
-                 name,
-                 "other_dollar",
-                 {{"column", label}, {"unit", unit}},
-                 absl::StrCat("The workbook formats cells of this column as ", unit,
-                              ", but the ledger records US dollars. Convert the amounts and change the format, or "
-                              "answer \"ignore\" if they are US dollars."),
-                 {std::string(kIgnore)},
-                 true});
+    reading.ask_blocking(
+        "notes", name, "other_dollar", {{"column", label}, {"unit", unit}},
+        absl::StrCat("The workbook formats cells of this column as ", unit,
+                     ", but the ledger records US dollars. Convert the amounts and change the format, or "
+                     "answer \"ignore\" if they are US dollars."),
+        {std::string(kIgnore)});
   }
 }
 
@@ -321,13 +315,8 @@ void review_other_sheets(const Table& table, bool is_chosen, const RegisterMap& 
   for (const auto& [name, has_table] : table.other_sheets)
     if (has_table) tables.push_back(name);
   if (!is_chosen && tables.size() > 1) {
-    reading.ask({std::string(kSheetOption),
-                 "",
-                 "several_sheets",
-                 {},
-                 "Several sheets contain tables. Which sheet do you want to import?",
-                 std::move(tables),
-                 true});
+    reading.ask_blocking(kSheetOption, "", "several_sheets", {},
+                         "Several sheets contain tables. Which sheet do you want to import?", std::move(tables));
     return;
   }
   std::vector<std::string> listed;
@@ -338,14 +327,11 @@ void review_other_sheets(const Table& table, bool is_chosen, const RegisterMap& 
       listed.push_back("\"" + name + "\"");
       continue;
     }
-    reading.ask({"sheets",
-                 name,
-                 "other_sheet",
-                 {},
-                 "This sheet has content, but it would not be imported. If it changes what the rows mean, correct the "
-                 "file. Otherwise answer \"ignore\".",
-                 {std::string(kIgnore)},
-                 true});
+    reading.ask_blocking(
+        "sheets", name, "other_sheet", {},
+        "This sheet has content, but it would not be imported. If it changes what the rows mean, correct the "
+        "file. Otherwise answer \"ignore\".",
+        {std::string(kIgnore)});
   }
   if (!listed.empty()) reading.notices.insert("Sheets that are not imported: " + absl::StrJoin(listed, ", "));
 }

@@ -40,14 +40,10 @@ RowPeriods::RowPeriods(const Table& table, const RegisterColumns& columns, Sheet
   if (answer == "quarters") return;
   production_parts_ = Kind::kHalfYear;
   if (answer == "half_years" || is_published_production(table)) return;
-  reading.ask({"notation",
-               label,
-               "halves_or_quarters",
-               {},
-               "Production is reported by half-year. Do the numbers 1 and 2 in this column count half-years or "
-               "quarters?",
-               {"half_years", "quarters"},
-               true});
+  reading.ask_blocking("notation", label, "halves_or_quarters", {},
+                       "Production is reported by half-year. Do the numbers 1 and 2 in this column count half-years or "
+                       "quarters?",
+                       {"half_years", "quarters"});
 }
 
 Result<WrittenPeriod> RowPeriods::as_written(const Row& row) const {

@@ -158,21 +158,11 @@ bool has_parts_of_years(const Table& table, const std::vector<std::string>& keys
   return false;
 }
 
-void ask_about_country(const std::string& label, SheetReading& reading) {
-  reading.ask({"columns",
-               label,
-               "reporter_or_partner",
-               {},
-               "Does this column name the trading partner (\"partner\") or the participant that reports (\"actor\")?",
-               {"partner", "actor"},
-               true});
-}
-
 /// Asks for the value of a key that no column supplies, unless the user has given it.
 void ask_for_default(const std::string& key, std::string_view why, std::string text, std::vector<std::string> choices,
                      SheetReading& reading) {
   if (!reading.map.defaults.contains(key))
-    reading.ask({"default", key, why, {{"field", key}}, std::move(text), std::move(choices), true});
+    reading.ask_blocking("default", key, why, {{"field", key}}, std::move(text), std::move(choices));
 }
 
 /// Asks about each title, note or sheet name that mentions a flow or a country that no column accounts for. Such a text
@@ -189,27 +179,20 @@ void ask_about_sections(const Table& table, const std::set<std::string>& signers
     if (map.notes.contains(text)) continue;
     for (const std::string_view flow : flows_in(text)) {
       if (flows.empty() || map.has_key("flow") || flows.contains(flow)) continue;
-      reading.ask({"notes",
-                   text,
-                   "note_flow",
-                   {{"line", line}, {"field", *flows.begin()}},
-                   "This text mentions " + std::string(flow) + ", but the rows are read as " +
-                       std::string(*flows.begin()) +
-                       ". Add a column \"Flow\" with Production, Export or Import, or answer \"ignore\".",
-                   {std::string(kIgnore)},
-                   true});
+      reading.ask_blocking("notes", text, "note_flow", {{"line", line}, {"field", *flows.begin()}},
+                           "This text mentions " + std::string(flow) + ", but the rows are read as " +
+                               std::string(*flows.begin()) +
+                               ". Add a column \"Flow\" with Production, Export or Import, or answer \"ignore\".",
+                           {std::string(kIgnore)});
     }
     for (const std::string& country : map.has_key("actor") ? std::set<std::string>() : countries_in(text)) {
       countries.insert(country);
       if (countries.size() == 1 && (signers.empty() || signers.contains(country))) continue;
-      reading.ask({"notes",
-                   text,
-                   "note_country",
-                   {{"line", line}},
-                   "This text names a country, but all rows are read as your own report. Add a column \"Participant\" "
-                   "or \"Partner\", or answer \"ignore\".",
-                   {std::string(kIgnore)},
-                   true});
+      reading.ask_blocking(
+          "notes", text, "note_country", {{"line", line}},
+          "This text names a country, but all rows are read as your own report. Add a column \"Participant\" "
+          "or \"Partner\", or answer \"ignore\".",
+          {std::string(kIgnore)});
     }
   }
 }
@@ -330,15 +313,12 @@ void map_statistics(const Table& table, const RegisterMap& known, const ReadingO
     const bool is_yearly = !has_parts_of_years(table, keys);
     std::vector<std::string> choices{std::string(kProductionEvent)};
     if (!is_yearly) choices.emplace_back(kTradeEvent);
-    reading.ask({std::string(kEventOption),
-                 "",
-                 is_yearly ? "yearly_trade" : "several_events",
-                 {},
-                 is_yearly ? "The table has production and yearly trade. Yearly trade cannot be imported, because the "
-                             "ledger records trade by quarter. Do you want to import only the production?"
-                           : "The table has both production and trade. Which do you want to import now?",
-                 std::move(choices),
-                 true});
+    reading.ask_blocking(
+        kEventOption, "", is_yearly ? "yearly_trade" : "several_events", {},
+        is_yearly ? "The table has production and yearly trade. Yearly trade cannot be imported, because the "
+                    "ledger records trade by quarter. Do you want to import only the production?"
+                  : "The table has both production and trade. Which do you want to import now?",
+        std::move(choices));
     map.event = kProductionEvent;
   }
   for (std::size_t at = 0; at < labels.size(); ++at) {
@@ -347,7 +327,10 @@ void map_statistics(const Table& table, const RegisterMap& known, const ReadingO
       const bool has_actor = std::ranges::count(keys, "actor") > 0;
       const bool has_partner = std::ranges::count(keys, "partner") > 0;
       if (events == std::set{kTradeEvent} && !has_actor && !has_partner) {
-        ask_about_country(labels[at], reading);
+        reading.ask_blocking(
+            "columns", labels[at], "reporter_or_partner", {},
+            "Does this column name the trading partner (\"partner\") or the participant that reports (\"actor\")?",
+            {"partner", "actor"});
         key = kUndecidedKey;
       } else {
         key = has_actor ? "" : "actor";

@@ -235,13 +235,9 @@ class StatisticsReader {
       if (columns_.value(row, places.at(at)).empty()) {
         if (answer_in(reading_.map.empty, label) == "none") continue;
         if (is_own(report.actor) && !reading_.map.empty.contains(label))
-          reading_.ask({"empty",
-                        label,
-                        "empty_figures",
-                        {},
-                        "Some cells in this column are empty. Answer \"none\" to report zero for them.",
-                        {"none"},
-                        false});
+          reading_.ask_nonblocking("empty", label, "empty_figures", {},
+                                   "Some cells in this column are empty. Answer \"none\" to report zero for them.",
+                                   {"none"});
         return fail(Reason::BAD_AMOUNT, key, "the cell is empty", "Enter the figure, or 0.");
       }
       const auto amount = columns_.amount(row, places.at(at));
@@ -324,15 +320,12 @@ class StatisticsReader {
     const std::string_view answer = answer_in(reading_.map.rows, kRepeatedPeriods);
     if (answer == kJoin) return {};
     if (answer.empty() && is_own(report.actor)) {
-      reading_.ask({"rows",
-                    std::string(kRepeatedPeriods),
-                    "repeated_period",
-                    {{"line", row.line}, {"period", report.period}},
-                    "Line " + std::to_string(row.line) + " has further figures for " + report.period +
-                        ", and nothing distinguishes it from an earlier row. Should such rows be added up (\"join\") "
-                        "or rejected?",
-                    {std::string(kJoin), std::string(kReject)},
-                    false});
+      reading_.ask_nonblocking(
+          "rows", kRepeatedPeriods, "repeated_period", {{"line", row.line}, {"period", report.period}},
+          "Line " + std::to_string(row.line) + " has further figures for " + report.period +
+              ", and nothing distinguishes it from an earlier row. Should such rows be added up (\"join\") "
+              "or rejected?",
+          {std::string(kJoin), std::string(kReject)});
     }
     return fail(Reason::BAD_REQUEST, "period", "an earlier row has figures for the same period",
                 "Keep one of the rows, or add them up.");
@@ -342,14 +335,11 @@ class StatisticsReader {
   bool accepts_sums(const Report& report, std::uint64_t line) {
     const std::string name = "equal sums in " + report.period;
     if (!reading_.map.rows.contains(name) && is_own(report.actor)) {
-      reading_.ask({"rows",
-                    name,
-                    "row_is_sum",
-                    {{"line", line}, {"period", report.period}},
-                    "Line " + std::to_string(line) + " equals the sum of the other rows of " + report.period +
-                        ". If it is their total, remove it from the file. Otherwise answer \"join\".",
-                    {std::string(kJoin)},
-                    false});
+      reading_.ask_nonblocking("rows", name, "row_is_sum", {{"line", line}, {"period", report.period}},
+                               "Line " + std::to_string(line) + " equals the sum of the other rows of " +
+                                   report.period +
+                                   ". If it is their total, remove it from the file. Otherwise answer \"join\".",
+                               {std::string(kJoin)});
     }
     return answer_in(reading_.map.rows, name) == kJoin;
   }
@@ -372,14 +362,10 @@ class StatisticsReader {
     if (has_exports == flows_.contains(kImportFlow)) return;
     const std::string absent(has_exports ? kImportFlow : kExportFlow);
     if (reading_.map.rows.contains("no " + absent)) return;
-    reading_.ask({"rows",
-                  "no " + absent,
-                  has_exports ? "no_imports" : "no_exports",
-                  {},
-                  "A quarter's report states both exports and imports, but the table has no " + absent +
-                      ". Add them to the table, or answer \"zero\" if there were none.",
-                  {"zero"},
-                  true});
+    reading_.ask_blocking("rows", "no " + absent, has_exports ? "no_imports" : "no_exports", {},
+                          "A quarter's report states both exports and imports, but the table has no " + absent +
+                              ". Add them to the table, or answer \"zero\" if there were none.",
+                          {"zero"});
   }
 
   void add_to_totals(const Report& report) {

@@ -72,16 +72,12 @@ void settle_missing_sources(ImportLine& line, ValueMarks& marks, const Row& row,
     return;
   const std::string_view answer = answer_in(reading.map.rows, kRowsWithoutSources);
   if (answer.empty())
-    reading.ask(
-        {"rows",
-         std::string(kRowsWithoutSources),
-         "no_sources",
-         {{"line", line.number}},
-         absl::StrCat("The re-export on line ", line.number,
-                      " names no sources. Answer \"allocate\" to give such rows the oldest lots of their "
-                      "origins, which the ledger marks as allocated, not tracked. Otherwise they are rejected."),
-         {std::string(kAllocate), std::string(kReject)},
-         false});
+    reading.ask_nonblocking(
+        "rows", kRowsWithoutSources, "no_sources", {{"line", line.number}},
+        absl::StrCat("The re-export on line ", line.number,
+                     " names no sources. Answer \"allocate\" to give such rows the oldest lots of their "
+                     "origins, which the ledger marks as allocated, not tracked. Otherwise they are rejected."),
+        {std::string(kAllocate), std::string(kReject)});
   if (answer != kAllocate) return;
   if (auto fault = unread_source_fault(issue.number(), row, columns, reading.map)) return reject_line(line, *fault);
   issue.set_allocated(true);

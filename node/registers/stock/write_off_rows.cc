@@ -224,13 +224,10 @@ class WriteOffReader {
 
 std::vector<ImportLine> read_write_off_rows(Table table, const ReadingOptions& options, SheetReading& reading) {
   if (!reading.map.supplies("kind") && !reading.map.has_key(kUndecidedKey))
-    reading.ask({"default",
-                 "kind",
-                 "missing_field",
-                 {{"field", "kind"}},
-                 "No column says what happened to the goods. Add a column \"Reason\", or give the reason for all rows.",
-                 write_off_kind_names(),
-                 false});
+    reading.ask_nonblocking(
+        "default", "kind", "missing_field", {{"field", "kind"}},
+        "No column says what happened to the goods. Add a column \"Reason\", or give the reason for all rows.",
+        write_off_kind_names());
   WriteOffReader reader(table, options, reading);
   std::vector<ImportLine> lines;
   for (Row& row : table.rows) reader.read(std::move(row), lines);
