@@ -3,66 +3,17 @@
 #include <absl/strings/str_replace.h>
 
 #include <algorithm>
-#include <array>
 #include <boost/json.hpp>
 #include <map>
 #include <optional>
 #include <string>
 
+#include "proto/base/assert.h"
 #include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"
 
 namespace kimberlite::registers {
 namespace {
-
-/// The names of the lists in headings.json, in the order of the enum Word.
-constexpr std::array<std::string_view, 46> kWordLists{"total",
-                                                      "cancelled",
-                                                      "unissued",
-                                                      "valid",
-                                                      "yes",
-                                                      "no",
-                                                      "row_number",
-                                                      "record_date",
-                                                      "unit",
-                                                      "status",
-                                                      "weight",
-                                                      "amount",
-                                                      "signature",
-                                                      "world",
-                                                      "production",
-                                                      "exports",
-                                                      "imports",
-                                                      "quarter",
-                                                      "half_year",
-                                                      "title",
-                                                      "date",
-                                                      "and",
-                                                      "mixed",
-                                                      "unknown",
-                                                      "reexport",
-                                                      "cumulative",
-                                                      "exception",
-                                                      "rough",
-                                                      "further",
-                                                      "goods",
-                                                      "ditto",
-                                                      "write_off",
-                                                      "connective",
-                                                      "reason",
-                                                      "company",
-                                                      "remark",
-                                                      "reference",
-                                                      "lot",
-                                                      "unworked",
-                                                      "yield",
-                                                      "polished",
-                                                      "industrial_use",
-                                                      "processing_loss",
-                                                      "lost_or_stolen",
-                                                      "seized",
-                                                      "never_there"};
-static_assert(kWordLists.size() == static_cast<std::size_t>(Word::kNeverThere) + 1);
 
 /// A known text, and the key under which headings.json lists it.
 struct Heading {
@@ -80,7 +31,7 @@ struct Headings {
   std::vector<Heading> other_units;    ///< units that no field uses, in words, each with its usual name
   std::vector<Heading> other_symbols;  ///< such units that contain a sign, such as "€" or "R$", in upper case
   std::vector<std::string> ledger_units;
-  std::array<std::vector<std::string>, kWordLists.size()> words;  ///< normalized, the longest first
+  std::map<std::string, std::vector<std::string>, std::less<>> words;  ///< by list: normalized, the longest first
 };
 
 /// The letters of U+00C0 to U+00FF without their accents.
@@ -151,18 +102,17 @@ const Headings& known_headings() {
         known.other_symbols.push_back({to_upper_ascii(name), key});
       else
         known.other_units.push_back({normalized_words(name), key});
-    for (std::size_t at = 0; at < kWordLists.size(); ++at) {
-      for (const auto& word : file.at("words").at(kWordLists[at]).as_array())
-        known.words[at].push_back(normalized_words(word.as_string()));
-      sort_longest_first(known.words[at]);
-    }
+    for (const auto& [word, list] : read("words")) known.words[list].push_back(normalized_words(word));
+    for (auto& [list, words] : known.words) sort_longest_first(words);
     return known;
   }();
   return kHeadings;
 }
 
-const std::vector<std::string>& words_of(Word list) {
-  return known_headings().words.at(static_cast<std::size_t>(list));
+const std::vector<std::string>& words_of(WordList list) {
+  const auto found = known_headings().words.find(list.name);
+  KIMBERLITE_ASSERT(found != known_headings().words.end(), "headings.json has every list of words");
+  return found->second;
 }
 
 /// Returns the position of `phrase` as whole words in the normalized text, or npos. Chinese has no spaces between
@@ -301,24 +251,24 @@ std::string statistics_key_of(std::string_view name) {
   return found == statistics.end() ? std::string() : found->second;
 }
 
-bool is_word(Word list, std::string_view text) {
+bool is_word(WordList list, std::string_view text) {
   return std::ranges::count(words_of(list), normalized_words(text)) > 0;
 }
 
-bool begins_with_word(Word list, std::string_view text) {
+bool begins_with_word(WordList list, std::string_view text) {
   const std::string words = normalized_words(text);
   return std::ranges::any_of(words_of(list), [&](const std::string& word) {
     return words.starts_with(word) && (words.size() == word.size() || words[word.size()] == ' ');
   });
 }
 
-bool contains_word(Word list, std::string_view text) {
+bool contains_word(WordList list, std::string_view text) {
   const std::string words = normalized_words(text);
   return std::ranges::any_of(words_of(list),
                              [&](const std::string& word) { return find_phrase(words, word) != std::string::npos; });
 }
 
-std::string without_words(Word list, std::string_view text) {
+std::string without_words(WordList list, std::string_view text) {
   return without_phrases(words_of(list), text);
 }
 

@@ -29,65 +29,73 @@ bool is_bare_date_heading(std::string_view name);
 /// Looks up a heading that only tables of statistics have. Returns its key, such as "year" or "partner", or "".
 std::string statistics_key_of(std::string_view name);
 
-/// The lists under "words" in headings.json.
-enum class Word {
-  kTotal,
-  kCancelled,  ///< marks a cancelled certificate, such as "void"
-  kUnissued,   ///< marks a certificate that was never issued, such as "draft", if a text begins with it
-  kValid,      ///< marks an ordinary certificate, such as "issued"
-  kYes,
-  kNo,
-  kRowNumber,   ///< the heading of a column that numbers the rows
-  kRecordDate,  ///< the heading of a column with the time at which a database stored the row
-  kUnit,        ///< the heading of a column of currencies or units
-  kStatus,      ///< the heading of a column that comments on each row
-  kWeight,
-  kAmount,     ///< refers to a table's figures in general, as in "all values in ..."
-  kSignature,  ///< begins a signature line
-  kWorld,
-  kProduction,
-  kExports,
-  kImports,
-  kQuarter,
-  kHalfYear,
-  kTitle,  ///< occurs in titles, and never changes the meaning of the rows
-  kDate,   ///< a heading that does not say which date its column holds
-  kAnd,
-  kMixed,    ///< stands for several origins
-  kUnknown,  ///< stands for an unknown origin
-  kReexport,
-  kCumulative,  ///< says that each figure includes the earlier ones
-  kException,   ///< says that goods did not arrive as usual, or are no rough diamonds, such as "detained"
-  kRough,       ///< a name for the goods that the scheme covers
-  kFurther,     ///< tells several columns of one kind apart, as in "Origin 2"
-  kGoods,       ///< may accompany an HS code in a heading
-  kDitto,       ///< stands for the cell above
+/// A list under "words" in headings.json.
+struct WordList {
+  std::string_view name;
+};
+
+/// The lists that the reader uses.
+struct Word {
+  static constexpr WordList kTotal{"total"};
+  static constexpr WordList kCancelled{"cancelled"};  ///< marks a cancelled certificate, such as "void"
+  /// marks a certificate that was never issued, such as "draft", if a text begins with it
+  static constexpr WordList kUnissued{"unissued"};
+  static constexpr WordList kValid{"valid"};  ///< marks an ordinary certificate, such as "issued"
+  static constexpr WordList kYes{"yes"};
+  static constexpr WordList kNo{"no"};
+  static constexpr WordList kRowNumber{"row_number"};  ///< the heading of a column that numbers the rows
+  /// the heading of a column with the time at which a database stored the row
+  static constexpr WordList kRecordDate{"record_date"};
+  static constexpr WordList kUnit{"unit"};      ///< the heading of a column of currencies or units
+  static constexpr WordList kStatus{"status"};  ///< the heading of a column that comments on each row
+  static constexpr WordList kWeight{"weight"};
+  static constexpr WordList kAmount{"amount"};  ///< refers to a table's figures in general, as in "all values in ..."
+  static constexpr WordList kSignature{"signature"};  ///< begins a signature line
+  static constexpr WordList kWorld{"world"};
+  static constexpr WordList kProduction{"production"};
+  static constexpr WordList kExports{"exports"};
+  static constexpr WordList kImports{"imports"};
+  static constexpr WordList kQuarter{"quarter"};
+  static constexpr WordList kHalfYear{"half_year"};
+  static constexpr WordList kTitle{"title"};  ///< occurs in titles, and never changes the meaning of the rows
+  static constexpr WordList kDate{"date"};    ///< a heading that does not say which date its column holds
+  static constexpr WordList kAnd{"and"};
+  static constexpr WordList kMixed{"mixed"};      ///< stands for several origins
+  static constexpr WordList kUnknown{"unknown"};  ///< stands for an unknown origin
+  static constexpr WordList kReexport{"reexport"};
+  static constexpr WordList kCumulative{"cumulative"};  ///< says that each figure includes the earlier ones
+  /// says that goods did not arrive as usual, or are no rough diamonds, such as "detained"
+  static constexpr WordList kException{"exception"};
+  static constexpr WordList kRough{"rough"};      ///< a name for the goods that the scheme covers
+  static constexpr WordList kFurther{"further"};  ///< tells several columns of one kind apart, as in "Origin 2"
+  static constexpr WordList kGoods{"goods"};      ///< may accompany an HS code in a heading
+  static constexpr WordList kDitto{"ditto"};      ///< stands for the cell above
   // Only sheets of write-offs use the remaining lists.
-  kWriteOff,
-  kConnective,  ///< adds nothing to a heading or a month, such as "of"
-  kReason,
-  kCompany,
-  kRemark,
-  kReference,
-  kLot,
-  kUnworked,  ///< says that a weight is that of the rough stones
-  kYield,     ///< says that a weight is the result of polishing
-  kPolished,
-  kIndustrialUse,
-  kProcessingLoss,
-  kLostOrStolen,
-  kSeized,
-  kNeverThere,
+  static constexpr WordList kWriteOff{"write_off"};
+  static constexpr WordList kConnective{"connective"};  ///< adds nothing to a heading or a month, such as "of"
+  static constexpr WordList kReason{"reason"};
+  static constexpr WordList kCompany{"company"};
+  static constexpr WordList kRemark{"remark"};
+  static constexpr WordList kReference{"reference"};
+  static constexpr WordList kLot{"lot"};
+  static constexpr WordList kUnworked{"unworked"};  ///< says that a weight is that of the rough stones
+  static constexpr WordList kYield{"yield"};        ///< says that a weight is the result of polishing
+  static constexpr WordList kPolished{"polished"};
+  static constexpr WordList kIndustrialUse{"industrial_use"};
+  static constexpr WordList kProcessingLoss{"processing_loss"};
+  static constexpr WordList kLostOrStolen{"lost_or_stolen"};
+  static constexpr WordList kSeized{"seized"};
+  static constexpr WordList kNeverThere{"never_there"};
 };
 
 /// Returns true if the whole text is a word or phrase of the list.
-bool is_word(Word list, std::string_view text);
+bool is_word(WordList list, std::string_view text);
 /// Returns true if the text begins with a word or phrase of the list, as "Total January" does.
-bool begins_with_word(Word list, std::string_view text);
+bool begins_with_word(WordList list, std::string_view text);
 /// Returns true if a word or phrase of the list occurs anywhere in the text.
-bool contains_word(Word list, std::string_view text);
+bool contains_word(WordList list, std::string_view text);
 /// Returns the normalized text without the words and phrases of the list.
-std::string without_words(Word list, std::string_view text);
+std::string without_words(WordList list, std::string_view text);
 
 /// Returns true if the text has a word for "cancelled", or begins with one for "draft" or "rejected".
 bool mentions_cancellation(std::string_view text);

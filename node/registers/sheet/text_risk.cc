@@ -64,8 +64,8 @@ Countries split_countries(std::string_view text) {
 /// Returns true if the text consists only of words that never change the meaning of a table.
 bool has_only_title_words(std::string_view text) {
   std::string rest = without_ledger_units(split_countries(text).rest);
-  for (const Word list : {Word::kTotal, Word::kValid, Word::kWeight, Word::kAmount, Word::kProduction, Word::kExports,
-                          Word::kImports, Word::kTitle})
+  for (const WordList list : {Word::kTotal, Word::kValid, Word::kWeight, Word::kAmount, Word::kProduction,
+                              Word::kExports, Word::kImports, Word::kTitle})
     rest = without_words(list, rest);
   return std::ranges::all_of(split_words(rest), [](const std::string& word) {
     return is_date_word(word) || is_word(Word::kQuarter, word) || is_word(Word::kHalfYear, word);

@@ -23,12 +23,12 @@ namespace {
 constexpr std::size_t kSampledReasonsMax = 200;
 
 constexpr auto kWriteOffKinds =
-    std::to_array<std::pair<Word, std::string_view>>({{Word::kPolished, "polished"},
-                                                      {Word::kIndustrialUse, "used_in_industry"},
-                                                      {Word::kProcessingLoss, "lost_in_processing"},
-                                                      {Word::kLostOrStolen, "lost_or_stolen"},
-                                                      {Word::kSeized, "seized"},
-                                                      {Word::kNeverThere, "never_there"}});
+    std::to_array<std::pair<WordList, std::string_view>>({{Word::kPolished, "polished"},
+                                                          {Word::kIndustrialUse, "used_in_industry"},
+                                                          {Word::kProcessingLoss, "lost_in_processing"},
+                                                          {Word::kLostOrStolen, "lost_or_stolen"},
+                                                          {Word::kSeized, "seized"},
+                                                          {Word::kNeverThere, "never_there"}});
 
 /// What a heading suggests. A column that says so explicitly, as "Rough weight" does, precedes one such as "Weight".
 struct WriteOffHeading {
@@ -40,7 +40,7 @@ WriteOffHeading write_off_heading(const std::string& name) {
   const HeadingMeaning meaning = meaning_of_heading(name);
   const auto means = [&](std::string_view key) { return std::ranges::count(meaning.keys, key) > 0; };
   const std::string rest = without_words(Word::kConnective, without_words(Word::kWriteOff, name));
-  const auto is = [&](Word list) { return is_word(list, name) || is_word(list, rest); };
+  const auto is = [&](WordList list) { return is_word(list, name) || is_word(list, rest); };
   const bool is_rough = contains_word(Word::kUnworked, name);
   const bool is_weight =
       without_words(Word::kWeight, without_ledger_units(without_words(Word::kUnworked, rest))).empty();
