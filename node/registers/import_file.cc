@@ -160,7 +160,7 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
     TRY(explain_wrong_file(read_sheet(file, bytes, options), bytes, FileKind::kRegister, "file"));
   } else {
     TRY_ASSIGN(const auto text, text_of_file(bytes, options.source.encoding, options.source.name));
-    if (count_lines(text) > kRowsMax) return std::unexpected(too_many_rows_error());
+    if (count_lines(text) > kRowsMax) return too_many_rows_error();
     file.lines = read_ndjson(text);
     if (!file.lines.empty() && !has_object_line(text))
       return fail(Reason::BAD_REQUEST, "file", not_ndjson_message(text));

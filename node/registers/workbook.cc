@@ -29,7 +29,7 @@ constexpr std::array kOtherDocuments{
 
 /// Returns the error for a ZIP archive that is not a workbook. It names a spreadsheet inside the archive, if there is
 /// one.
-Error no_workbook(const WorkbookArchive& archive) {
+std::unexpected<Error> no_workbook(const WorkbookArchive& archive) {
   for (const std::string_view ending : {".xlsx", ".xlsm", ".ods", ".xls", ".csv", ".tsv", ".txt"})
     if (const std::string name = archive.part_ending(ending); !name.empty())
       return workbook_fault("this file is a ZIP archive that contains \"" + name + "\"",
@@ -45,21 +45,18 @@ bool is_archive(std::string_view bytes) {
 
 Result<std::vector<Grid>> read_workbook(std::string_view bytes) {
   if (bytes.size() > kFileBytesMax)
-    return std::unexpected(
-        workbook_fault("this file is larger than " + std::to_string(kFileBytesMax / (1024 * 1024)) + " MB",
-                       "Copy the rows that you need into a new workbook."));
+    return workbook_fault("this file is larger than " + std::to_string(kFileBytesMax / (1024 * 1024)) + " MB",
+                          "Copy the rows that you need into a new workbook.");
   TRY_ASSIGN(auto archive, WorkbookArchive::open(bytes));
   for (const auto& [part_ends, cause, remedy] : kOtherDocuments)
-    if (!archive.part_ending(part_ends).empty()) return std::unexpected(workbook_fault(cause, remedy));
+    if (!archive.part_ending(part_ends).empty()) return workbook_fault(cause, remedy);
   const bool is_ods = archive.has("content.xml");
-  if (!is_ods && !is_xlsx(archive)) return std::unexpected(no_workbook(archive));
+  if (!is_ods && !is_xlsx(archive)) return no_workbook(archive);
   auto sheets = is_ods ? read_ods(archive) : read_xlsx(archive);
   if (sheets && sheets->empty())
-    return std::unexpected(
-        workbook_fault("this workbook has no sheet with cells", "Use the workbook that has your rows."));
+    return workbook_fault("this workbook has no sheet with cells", "Use the workbook that has your rows.");
   if (sheets && std::ranges::all_of(*sheets, &Grid::hidden))
-    return std::unexpected(
-        workbook_fault("all sheets of this workbook are hidden", "Unhide the sheet that you want to import."));
+    return workbook_fault("all sheets of this workbook are hidden", "Unhide the sheet that you want to import.");
   return sheets;
 }
 

@@ -32,7 +32,7 @@ class Parser {
     for (std::size_t rows = 0, cells = 0; !rest_.empty(); row.cells.clear()) {
       TRY(read_row(row));
       if (is_blank(row)) continue;
-      if (rows++ > kRowsMax) return std::unexpected(too_many_rows_error());
+      if (rows++ > kRowsMax) return too_many_rows_error();
       cells += row.cells.size();
       if (cells > kCellsMax)
         return fail(Reason::BAD_REQUEST, "file", "the file has more than " + std::to_string(kCellsMax) + " cells",
@@ -116,9 +116,9 @@ Result<std::vector<Row>> parse_csv(std::string_view text, char separator, std::s
   return Parser(text, separator).run(rows_max);
 }
 
-Error too_many_rows_error() {
-  return {Reason::BAD_REQUEST, "file", "the file has more than " + std::to_string(kRowsMax) + " rows",
-          "Split it into smaller files."};
+std::unexpected<Error> too_many_rows_error() {
+  return fail(Reason::BAD_REQUEST, "file", "the file has more than " + std::to_string(kRowsMax) + " rows",
+              "Split it into smaller files.");
 }
 
 }  // namespace kimberlite::registers

@@ -18,6 +18,6 @@ namespace kimberlite::registers {
 Result<std::vector<Row>> parse_csv(std::string_view text, char separator = ',', std::size_t rows_max = SIZE_MAX);
 
 /// Returns the error for a file with more than kRowsMax rows.
-Error too_many_rows_error();
+std::unexpected<Error> too_many_rows_error();
 
 }  // namespace kimberlite::registers

@@ -159,7 +159,8 @@ struct PartReading {
   ElementFilter filter;
   XML_Parser parser;
   std::size_t& elements_left;
-  std::optional<Error> fault = std::nullopt;  ///< an error in the XML itself, as opposed to one from `reader`
+  /// an error in the XML itself, as opposed to one from `reader`
+  std::optional<std::unexpected<Error>> fault = std::nullopt;
 
   static PartReading& of(void* data) { return *static_cast<PartReading*>(data); }
   void stop_after_fault() const {
@@ -207,11 +208,7 @@ struct ClosePart {
   void operator()(zip_file_t* file) const { zip_fclose(file); }
 };
 
-Error damaged_workbook() {
-  return workbook_fault("this workbook is damaged", "Open it in the program that created it, and save it again.");
-}
-
-Error part_fault(int code) {
+std::unexpected<Error> part_fault(int code) {
   const bool locked = code == ZIP_ER_NOPASSWD || code == ZIP_ER_WRONGPASSWD || code == ZIP_ER_ENCRNOTSUPP;
   return locked ? workbook_fault("this archive is protected by a password", "Extract it and use the file inside.")
                 : damaged_workbook();
@@ -219,11 +216,21 @@ Error part_fault(int code) {
 
 }  // namespace
 
-Error workbook_fault(std::string_view cause, std::string_view remedy) {
-  return {Reason::BAD_REQUEST, "file", cause, remedy};
+std::unexpected<Error> workbook_fault(std::string_view cause, std::string_view remedy) {
+  return fail(Reason::BAD_REQUEST, "file", cause, remedy);
 }
 
-Error unpacked_too_large() {
+std::unexpected<Error> damaged_workbook(const std::string& because) {
+  return workbook_fault("this workbook is damaged" + (because.empty() ? "" : ", because " + because),
+                        "Open it in the program that created it, and save it again.");
+}
+
+std::unexpected<Error> workbook_exceeds(std::size_t limit, const std::string& things) {
+  return workbook_fault("this workbook has more than " + std::to_string(limit) + " " + things,
+                        "Copy the rows that you need into a new workbook.");
+}
+
+std::unexpected<Error> unpacked_too_large() {
   return workbook_fault("this workbook unpacks to more than " + std::to_string(kUnpackedBytesMax / (1024 * 1024)) +
                             " MB or " + std::to_string(kElementsMax) + " XML elements",
                         "The limit is " + std::to_string(kRowsMax) +
@@ -252,9 +259,8 @@ bool PartAttributes::flag(std::string_view name, bool otherwise) const {
 
 Result<void> add_text(std::string& text, std::string_view more) {
   if (text.size() + more.size() > kCellBytesMax)
-    return std::unexpected(
-        workbook_fault("a cell of this workbook has more than " + std::to_string(kCellBytesMax) + " bytes of text",
-                       "Shorten that cell."));
+    return workbook_fault("a cell of this workbook has more than " + std::to_string(kCellBytesMax) + " bytes of text",
+                          "Shorten that cell.");
   text += more;
   return {};
 }
@@ -275,15 +281,15 @@ Result<WorkbookArchive> WorkbookArchive::open(std::string_view bytes) {
   std::size_t parts = 0;
   for (std::size_t at = bytes.find(kFileEntry); at != std::string_view::npos; at = bytes.find(kFileEntry, at + 1))
     if (++parts > kPartsMax)
-      return std::unexpected(workbook_fault(
+      return workbook_fault(
           "this archive has more than " + std::to_string(kPartsMax) + " files, which is too many for a workbook",
-          "Use an .xlsx, .ods or CSV file."));
+          "Use an .xlsx, .ods or CSV file.");
   zip_error_t error{};
   zip_source_t* source = zip_source_buffer_create(bytes.data(), bytes.size(), 0, &error);
   zip_t* archive = source == nullptr ? nullptr : zip_open_from_source(source, ZIP_RDONLY, &error);
   if (archive == nullptr) {
     zip_source_free(source);
-    return std::unexpected(damaged_workbook());
+    return damaged_workbook();
   }
   return WorkbookArchive(archive);
 }
@@ -315,15 +321,13 @@ std::string WorkbookArchive::part_ending(std::string_view ending) const {
 
 Result<void> WorkbookArchive::unpack(const std::string& part, const std::function<bool(std::string_view)>& take) {
   const auto found = parts_.find(normalized_part_name(part));
-  if (found == parts_.end())
-    return std::unexpected(workbook_fault("this workbook is damaged, because its part \"" + part + "\" is missing",
-                                          "Open it in the program that created it, and save it again."));
+  if (found == parts_.end()) return damaged_workbook("its part \"" + part + "\" is missing");
   const std::unique_ptr<zip_file_t, ClosePart> file(zip_fopen_index(archive_.get(), found->second, 0));
-  if (!file) return std::unexpected(part_fault(zip_error_code_zip(zip_get_error(archive_.get()))));
+  if (!file) return part_fault(zip_error_code_zip(zip_get_error(archive_.get())));
   std::string piece(kPieceBytes, '\0');
   while (true) {
     const zip_int64_t size = zip_fread(file.get(), piece.data(), piece.size());
-    if (size < 0) return std::unexpected(part_fault(zip_error_code_zip(zip_file_get_error(file.get()))));
+    if (size < 0) return part_fault(zip_error_code_zip(zip_file_get_error(file.get())));
     if (size == 0 || !take({piece.data(), static_cast<std::size_t>(size)})) return {};
   }
 }
@@ -331,7 +335,7 @@ Result<void> WorkbookArchive::unpack(const std::string& part, const std::functio
 Result<void> WorkbookArchive::read(const std::string& part, PartReader& reader) {
   const std::unique_ptr<std::remove_pointer_t<XML_Parser>, FreeParser> parser(
       XML_ParserCreate_MM(nullptr, &kParserMemory, nullptr));
-  if (!parser) return std::unexpected(part_fault(ZIP_ER_MEMORY));
+  if (!parser) return part_fault(ZIP_ER_MEMORY);
   PartReading reading{
       .reader = reader, .filter = ElementFilter(reader), .parser = parser.get(), .elements_left = elements_left_};
   XML_SetUserData(parser.get(), &reading);
@@ -354,11 +358,8 @@ Result<void> WorkbookArchive::read(const std::string& part, PartReader& reader) 
   }));
   if (is_valid && !reading.fault) is_valid = XML_Parse(parser.get(), nullptr, 0, XML_TRUE) == XML_STATUS_OK;
   if (reader.fault()) return std::unexpected(*reader.fault());
-  if (reading.fault) return std::unexpected(*reading.fault);
-  if (!is_valid)
-    return std::unexpected(
-        workbook_fault("this workbook is damaged, because its part \"" + part + "\" is not valid XML",
-                       "Open it in the program that created it, and save it again."));
+  if (reading.fault) return *reading.fault;
+  if (!is_valid) return damaged_workbook("its part \"" + part + "\" is not valid XML");
   return {};
 }
 

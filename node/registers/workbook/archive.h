@@ -26,9 +26,13 @@ inline constexpr std::size_t kElementsMax = 50'000'000;
 inline constexpr std::size_t kCellBytesMax = std::size_t{1024} * 1024;
 
 /// Returns a BAD_REQUEST error for the field "file".
-Error workbook_fault(std::string_view cause, std::string_view remedy);
+std::unexpected<Error> workbook_fault(std::string_view cause, std::string_view remedy);
+/// Returns the error for a damaged workbook. `because` is empty if the damage is unknown.
+std::unexpected<Error> damaged_workbook(const std::string& because = {});
+/// Returns the error for a workbook that has more than `limit` of some `things`, such as "styles".
+std::unexpected<Error> workbook_exceeds(std::size_t limit, const std::string& things);
 /// Returns the error for a workbook that exceeds kUnpackedBytesMax or kElementsMax.
-Error unpacked_too_large();
+std::unexpected<Error> unpacked_too_large();
 
 /// The attributes of one XML element. Names are matched without their namespace prefix, which differs between programs.
 class PartAttributes {

@@ -16,9 +16,8 @@ bool spend_budget(std::size_t& left, std::size_t amount) {
   return true;
 }
 
-Result<void> budget_exceeded() {
-  return std::unexpected(
-      workbook_fault("this workbook has too many cells or too much text", "Split it into smaller workbooks."));
+std::unexpected<Error> budget_exceeded() {
+  return workbook_fault("this workbook has too many cells or too much text", "Split it into smaller workbooks.");
 }
 
 std::uint64_t cell_position(std::uint64_t line, std::size_t column) {
@@ -27,7 +26,7 @@ std::uint64_t cell_position(std::uint64_t line, std::size_t column) {
 
 }  // namespace
 
-Error too_many_workbook_rows() {
+std::unexpected<Error> too_many_workbook_rows() {
   return workbook_fault("this workbook has too many rows",
                         "The limit is " + std::to_string(kRowsMax) +
                             " rows in all sheets together, including hidden ones. Split it into smaller workbooks.");
@@ -56,10 +55,9 @@ Result<void> GridBuilder::put(std::uint64_t line, std::size_t column, CellValue 
   if (is_blank_text(value.text)) return {};
   const std::uint64_t last = grid_.rows.empty() ? 0 : grid_.rows.back().line;
   if (line < std::max<std::uint64_t>(last, 1) || line > kLinesMax || column >= kColumnsMax)
-    return std::unexpected(workbook_fault("this workbook is damaged, because a cell has an invalid position",
-                                          "Open it in the program that created it, and save it again."));
+    return damaged_workbook("a cell has an invalid position");
   if (line != last) {
-    if (!spend_budget(budget_.rows, 1)) return std::unexpected(too_many_workbook_rows());
+    if (!spend_budget(budget_.rows, 1)) return too_many_workbook_rows();
     const std::size_t cells = grid_.rows.empty() ? 0 : grid_.rows.back().cells.size();
     grid_.rows.push_back({.line = line, .cells = {}, .hidden = rows_hidden_});
     // reserve the previous row's size, because automatic growth could double the memory use
@@ -75,7 +73,7 @@ Result<void> GridBuilder::repeat_row(std::size_t times) {
   const Row& row = grid_.rows.back();
   std::size_t bytes = 0;
   for (const std::string& cell : row.cells) bytes += cell.size();
-  if (!spend_budget(budget_.rows, times)) return std::unexpected(too_many_workbook_rows());
+  if (!spend_budget(budget_.rows, times)) return too_many_workbook_rows();
   if (!spend_budget(budget_.cells, times * row.cells.size()) || !spend_budget(budget_.text_bytes, times * bytes))
     return budget_exceeded();
   repetitions_.push_back({.row = grid_.rows.size() - 1, .times = times});
@@ -104,8 +102,8 @@ void GridBuilder::expand_repetitions() {
 Result<void> GridBuilder::comment(std::uint64_t line, std::string text) {
   if (is_blank_text(text)) return {};
   if (!spend_budget(budget_.comments, 1))
-    return std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kCommentsMax) + " comments",
-                                          "Split it into smaller workbooks."));
+    return workbook_fault("this workbook has more than " + std::to_string(kCommentsMax) + " comments",
+                          "Split it into smaller workbooks.");
   if (!spend_budget(budget_.text_bytes, text.size())) return budget_exceeded();
   grid_.comments.push_back({.line = line, .text = std::move(text)});
   return {};

@@ -22,7 +22,7 @@ inline constexpr std::uint64_t kLinesMax = 1'048'576;
 inline constexpr std::size_t kCommentsMax = kRowsMax;
 
 /// Returns the error for a workbook with more than kRowsMax rows.
-Error too_many_workbook_rows();
+std::unexpected<Error> too_many_workbook_rows();
 
 /// How many more rows, cells, merged areas, comments and text bytes may be read. All sheets of one file share this
 /// budget.

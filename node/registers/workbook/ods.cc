@@ -23,8 +23,8 @@ class Manifest : public PartReader {
 
   bool on_open(const PartElement& element, const PartAttributes& /*attributes*/) override {
     if (element.name == "encryption-data")
-      check(std::unexpected(
-          workbook_fault("this workbook is protected by a password", "Open it and save it again without a password.")));
+      check(
+          workbook_fault("this workbook is protected by a password", "Open it and save it again without a password."));
     return true;
   }
 };
@@ -154,9 +154,7 @@ class OdsContent : public PartReader {
   }
 
   void open_sheet(const PartAttributes& attributes) {
-    if (sheets_.size() == kSheetsMax)
-      check(std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kSheetsMax) + " sheets",
-                                           "Copy the rows that you need into a new workbook.")));
+    if (sheets_.size() == kSheetsMax) check(workbook_exceeds(kSheetsMax, "sheets"));
     sheets_.emplace_back(std::string(attributes["name"]), budget_, styles_.hides_sheet(attributes["style-name"]));
     in_sheet_ = true;
     next_line_ = 1;
@@ -308,8 +306,8 @@ Result<std::vector<Grid>> read_ods(WorkbookArchive& archive) {
   OdsContent content(styles);
   TRY(archive.read("content.xml", content));
   if (!content.has_sheets())
-    return std::unexpected(workbook_fault("this file is a text document or another document without sheets",
-                                          "Copy its table into a spreadsheet."));
+    return workbook_fault("this file is a text document or another document without sheets",
+                          "Copy its table into a spreadsheet.");
   return content.finish();
 }
 

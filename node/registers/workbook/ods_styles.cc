@@ -37,8 +37,7 @@ std::optional<bool> line_through_in(const PartAttributes& attributes) {
 
 bool OdsStyles::on_open(const PartElement& element, const PartAttributes& attributes) {
   if (formats_.size() + cells_.size() + texts_.size() + hidden_.size() + flat_rows_.size() > kOdsStylesMax) {
-    check(std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kOdsStylesMax) + " styles",
-                                         "Copy the rows that you need into a new workbook.")));
+    check(workbook_exceeds(kOdsStylesMax, "styles"));
     return false;
   }
   if (element.depth <= 2) return element.is_root() || element.name == "styles" || element.name == "automatic-styles";

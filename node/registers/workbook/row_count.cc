@@ -73,7 +73,7 @@ std::size_t count_complete_rows(std::string_view xml, const RowSyntax& syntax, s
 Result<void> check_row_count(WorkbookArchive& archive, const std::vector<std::string>& parts, const RowSyntax& syntax) {
   std::uint64_t bytes_left = 0;
   for (const std::string& part : parts) {
-    if (archive.size_of(part) > kUnpackedBytesMax - bytes_left) return std::unexpected(unpacked_too_large());
+    if (archive.size_of(part) > kUnpackedBytesMax - bytes_left) return unpacked_too_large();
     bytes_left += archive.size_of(part);
   }
   std::uint64_t rows = 0;
@@ -92,7 +92,7 @@ Result<void> check_row_count(WorkbookArchive& archive, const std::vector<std::st
       return pending.size() <= kCountedRowBytesMax && is_undecided();
     }));
   }
-  if (rows > kRowsMax) return std::unexpected(too_many_workbook_rows());
+  if (rows > kRowsMax) return too_many_workbook_rows();
   return {};
 }
 

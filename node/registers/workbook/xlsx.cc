@@ -25,8 +25,7 @@ constexpr const char* kUsualBookPart = "xl/workbook.xml";
 
 Result<void> check_list(std::size_t size) {
   if (size < kListMax) return {};
-  return std::unexpected(workbook_fault("this workbook has more than " + std::to_string(kListMax) + " sheets or styles",
-                                        "Copy the rows that you need into a new workbook."));
+  return workbook_exceeds(kListMax, "sheets or styles");
 }
 
 /// Reads a .rels part, which lists the parts that another part refers to.
@@ -210,7 +209,7 @@ class SharedStrings : public PartReader {
     ends_.push_back(static_cast<std::uint32_t>(all_.size()));
     strikes_.push_back(item.strike);
     if (all_.size() > GridBudget{}.text_bytes || ends_.size() > GridBudget{}.cells)
-      check(std::unexpected(workbook_fault("this workbook has too much text", "Split it into smaller workbooks.")));
+      check(workbook_fault("this workbook has too much text", "Split it into smaller workbooks."));
   }
 
   [[nodiscard]] std::optional<std::string_view> at(std::size_t number) const {
@@ -325,11 +324,7 @@ class SheetCells : public PartReader {
     if (!cell_) return;
     check(text_.close(element));
     if (element.name != "c") return;
-    auto value = value_of(*cell_);
-    if (value)
-      check(grid_.put(line_, cell_->column, std::move(*value)));
-    else
-      check(std::unexpected(value.error()));
+    check(put_cell(*cell_));
     cell_.reset();
   }
 
@@ -390,12 +385,15 @@ class SheetCells : public PartReader {
     if (cell.type == "s" && !stored.empty()) {
       const std::size_t number = number_in(stored, SIZE_MAX);
       const auto text = context_.texts.at(number);
-      if (!text)
-        return std::unexpected(workbook_fault("this workbook is damaged, because the text of a cell is missing",
-                                              "Open it in the program that created it, and save it again."));
+      if (!text) return damaged_workbook("the text of a cell is missing");
       rich = {.text = std::string(*text), .strike = context_.texts.strike_at(number)};
     }
     return CellValue{.text = std::move(rich.text), .struck = rich.strike.is_struck(cell.has_struck_font)};
+  }
+
+  Result<void> put_cell(const XlsxCell& cell) {
+    TRY_ASSIGN(CellValue value, value_of(cell));
+    return grid_.put(line_, cell.column, std::move(value));
   }
 
   /// Returns the value of a cell that has no rich text. `value` is the cell's trimmed value.
