@@ -1,13 +1,12 @@
 #include "node/registers/sheet/file_text.h"
 
+#include <absl/cleanup/cleanup.h>
 #include <iconv.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdint>
-#include <memory>
-#include <type_traits>
 #include <utility>
 
 #include "node/registers/sheet/file_kind.h"
@@ -20,20 +19,15 @@ namespace {
 constexpr std::string_view kUtf16LittleMark = "\xFF\xFE";
 constexpr std::string_view kUtf16BigMark = "\xFE\xFF";
 
-struct CloseConversion {
-  void operator()(iconv_t conversion) const { ::iconv_close(conversion); }
-};
-using Conversion = std::unique_ptr<std::remove_pointer_t<iconv_t>, CloseConversion>;
-
 Result<std::string> convert(std::string_view bytes, const std::string& encoding) {
   // A slash would start iconv options such as //IGNORE, which silently drop characters.
   const bool is_name = encoding.find('/') == std::string::npos;
-  const iconv_t opened = ::iconv_open("UTF-8", is_name ? encoding.c_str() : "none");
-  if (reinterpret_cast<std::intptr_t>(opened) == -1) {
+  const iconv_t conversion = ::iconv_open("UTF-8", is_name ? encoding.c_str() : "none");
+  if (reinterpret_cast<std::intptr_t>(conversion) == -1) {
     return fail(Reason::BAD_REQUEST, "--encoding", "the encoding \"" + encoding + "\" is not supported on this machine",
                 "Use a name such as windows-1252 or windows-1251.");
   }
-  const Conversion conversion(opened);
+  const absl::Cleanup close_conversion = [conversion] { ::iconv_close(conversion); };
   std::string input(bytes);  // iconv takes a non-const pointer, although it does not modify the input
   char* in = input.data();
   std::size_t left = input.size();
@@ -42,7 +36,7 @@ Result<std::string> convert(std::string_view bytes, const std::string& encoding)
   while (left > 0) {
     char* out = buffer.data();
     std::size_t space_left = buffer.size();
-    const std::size_t done = ::iconv(conversion.get(), &in, &left, &out, &space_left);
+    const std::size_t done = ::iconv(conversion, &in, &left, &out, &space_left);
     text.append(buffer.data(), buffer.size() - space_left);
     if (done == static_cast<std::size_t>(-1) && errno != E2BIG) {
       const auto line = 1 + std::ranges::count(text, '\n');

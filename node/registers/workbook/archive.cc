@@ -1,5 +1,6 @@
 #include "node/registers/workbook/archive.h"
 
+#include <absl/cleanup/cleanup.h>
 #include <expat.h>
 #include <malloc.h>
 #include <zip.h>
@@ -7,7 +8,6 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdlib>
-#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -200,14 +200,6 @@ void refuse_document_type(void* data, const char* /*name*/, const char* /*system
   reading.stop_after_fault();
 }
 
-struct FreeParser {
-  void operator()(XML_Parser parser) const { XML_ParserFree(parser); }
-};
-
-struct ClosePart {
-  void operator()(zip_file_t* file) const { zip_fclose(file); }
-};
-
 std::unexpected<Error> part_fault(int code) {
   const bool locked = code == ZIP_ER_NOPASSWD || code == ZIP_ER_WRONGPASSWD || code == ZIP_ER_ENCRNOTSUPP;
   return locked ? workbook_fault("this archive is protected by a password", "Extract it and use the file inside.")
@@ -271,10 +263,6 @@ std::size_t number_in(std::string_view attribute, std::size_t otherwise) {
   return number;
 }
 
-void WorkbookArchive::Close::operator()(zip* archive) const {
-  zip_discard(archive);
-}
-
 Result<WorkbookArchive> WorkbookArchive::open(std::string_view bytes) {
   // Count the directory entries first, because libzip allocates memory for each one before it reports their number.
   constexpr std::string_view kFileEntry = "PK\x01\x02";
@@ -294,7 +282,7 @@ Result<WorkbookArchive> WorkbookArchive::open(std::string_view bytes) {
   return WorkbookArchive(archive);
 }
 
-WorkbookArchive::WorkbookArchive(zip* archive) : archive_(archive) {
+WorkbookArchive::WorkbookArchive(zip* archive) : archive_(archive, zip_discard) {
   const auto parts = static_cast<zip_uint64_t>(zip_get_num_entries(archive, 0));
   for (zip_uint64_t part = 0; part < parts; ++part)
     if (const char* name = zip_get_name(archive, part, 0)) parts_.emplace(normalized_part_name(name), part);
@@ -322,26 +310,27 @@ std::string WorkbookArchive::part_ending(std::string_view ending) const {
 Result<void> WorkbookArchive::unpack(const std::string& part, const std::function<bool(std::string_view)>& take) {
   const auto found = parts_.find(normalized_part_name(part));
   if (found == parts_.end()) return damaged_workbook("its part \"" + part + "\" is missing");
-  const std::unique_ptr<zip_file_t, ClosePart> file(zip_fopen_index(archive_.get(), found->second, 0));
-  if (!file) return part_fault(zip_error_code_zip(zip_get_error(archive_.get())));
+  zip_file_t* const file = zip_fopen_index(archive_.get(), found->second, 0);
+  if (file == nullptr) return part_fault(zip_error_code_zip(zip_get_error(archive_.get())));
+  const absl::Cleanup close_file = [file] { zip_fclose(file); };
   std::string piece(kPieceBytes, '\0');
   while (true) {
-    const zip_int64_t size = zip_fread(file.get(), piece.data(), piece.size());
-    if (size < 0) return part_fault(zip_error_code_zip(zip_file_get_error(file.get())));
+    const zip_int64_t size = zip_fread(file, piece.data(), piece.size());
+    if (size < 0) return part_fault(zip_error_code_zip(zip_file_get_error(file)));
     if (size == 0 || !take({piece.data(), static_cast<std::size_t>(size)})) return {};
   }
 }
 
 Result<void> WorkbookArchive::read(const std::string& part, PartReader& reader) {
-  const std::unique_ptr<std::remove_pointer_t<XML_Parser>, FreeParser> parser(
-      XML_ParserCreate_MM(nullptr, &kParserMemory, nullptr));
-  if (!parser) return part_fault(ZIP_ER_MEMORY);
+  XML_Parser parser = XML_ParserCreate_MM(nullptr, &kParserMemory, nullptr);
+  if (parser == nullptr) return part_fault(ZIP_ER_MEMORY);
+  const absl::Cleanup free_parser = [parser] { XML_ParserFree(parser); };
   PartReading reading{
-      .reader = reader, .filter = ElementFilter(reader), .parser = parser.get(), .elements_left = elements_left_};
-  XML_SetUserData(parser.get(), &reading);
-  XML_SetElementHandler(parser.get(), open_element, close_element);
-  XML_SetCharacterDataHandler(parser.get(), forward_text);
-  XML_SetStartDoctypeDeclHandler(parser.get(), refuse_document_type);
+      .reader = reader, .filter = ElementFilter(reader), .parser = parser, .elements_left = elements_left_};
+  XML_SetUserData(parser, &reading);
+  XML_SetElementHandler(parser, open_element, close_element);
+  XML_SetCharacterDataHandler(parser, forward_text);
+  XML_SetStartDoctypeDeclHandler(parser, refuse_document_type);
   bool has_begun = false;
   bool is_valid = true;
   TRY(unpack(part, [&](std::string_view piece) {
@@ -353,10 +342,10 @@ Result<void> WorkbookArchive::read(const std::string& part, PartReader& reader) 
     // Programs that fill in templates leave white space before the XML declaration, which XML forbids.
     if (!std::exchange(has_begun, true))
       piece.remove_prefix(std::min(piece.find_first_not_of(" \t\r\n"), piece.size()));
-    is_valid = XML_Parse(parser.get(), piece.data(), static_cast<int>(piece.size()), XML_FALSE) == XML_STATUS_OK;
+    is_valid = XML_Parse(parser, piece.data(), static_cast<int>(piece.size()), XML_FALSE) == XML_STATUS_OK;
     return is_valid;
   }));
-  if (is_valid && !reading.fault) is_valid = XML_Parse(parser.get(), nullptr, 0, XML_TRUE) == XML_STATUS_OK;
+  if (is_valid && !reading.fault) is_valid = XML_Parse(parser, nullptr, 0, XML_TRUE) == XML_STATUS_OK;
   if (reader.fault()) return std::unexpected(*reader.fault());
   if (reading.fault) return *reading.fault;
   if (!is_valid) return damaged_workbook("its part \"" + part + "\" is not valid XML");

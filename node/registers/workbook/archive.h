@@ -122,12 +122,9 @@ class WorkbookArchive {
   Result<void> unpack(const std::string& part, const std::function<bool(std::string_view)>& take);
 
  private:
-  struct Close {
-    void operator()(zip* archive) const;
-  };
   explicit WorkbookArchive(zip* archive);
 
-  std::unique_ptr<zip, Close> archive_;
+  std::unique_ptr<zip, void (*)(zip*)> archive_;
   std::map<std::string, std::uint64_t> parts_;  ///< the index in the archive of each normalized name
   std::size_t bytes_left_ = kUnpackedBytesMax;
   std::size_t elements_left_ = kElementsMax;
