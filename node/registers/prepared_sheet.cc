@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "node/registers/export/ledger_download.h"
 #include "node/registers/mapping/columns.h"
+#include "node/registers/mapping/compound_headings.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/mapping/map_proposal.h"
 #include "node/registers/mapping/unread_columns.h"
@@ -114,8 +114,7 @@ Result<void> check_is_about_diamonds(const Table& table, const SheetReading& rea
   // With fewer questions, the user can still assign the columns in little time.
   constexpr std::size_t kQuestionsOfUnknownTable = 10;
   const auto is_evidence = [&](const auto& column) {
-    return column.second.contains("carats") ||
-           meaning_of_heading(column.first).keys == std::vector{std::string(kNumberKey)};
+    return column.second.contains("carats") || is_number_heading(column.first);
   };
   if (reading.kind == SheetKind::kEvents || reading.questions.size() < kQuestionsOfUnknownTable ||
       std::ranges::any_of(reading.map.columns, is_evidence) ||
@@ -145,7 +144,8 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
   TRY_ASSIGN(SavedMaps saved, settle_header(table, options, reading));
   const std::string opposite =
       opposite_event(table, saved.own.value_or(RegisterMap()), options.participants, options.party);
-  reading.is_download = is_ledger_download(table.names);
+  // One such heading is enough, because the user may have deleted the other columns.
+  reading.is_download = std::ranges::any_of(table.names, is_ledger_heading);
   if (reading.is_download && options.event.starts_with("receipt."))
     return fail(Reason::BAD_REQUEST, "event",
                 "this workbook was downloaded from the ledger, and has the declared figures",

@@ -14,10 +14,6 @@ std::size_t downloaded_column(const std::vector<std::string>& headings, std::str
 
 }  // namespace
 
-bool is_ledger_download(const std::vector<std::string>& headings) {
-  return std::ranges::any_of(headings, [](const std::string& heading) { return heading.ends_with(" (ledger)"); });
-}
-
 DownloadedRows::DownloadedRows(const std::vector<std::string>& headings, std::string party)
     : party_(std::move(party)),
       exporter_(downloaded_column(headings, kExportedByHeading)),

@@ -1,5 +1,5 @@
-// Recognizes the workbook of certificates that a node writes, when it is imported again. That workbook lists exports
-// and imports together with their declared figures, so it is never a register of receipts. Thread-safe: pure.
+// Reads the workbook of certificates that a node writes, when it is imported again. That workbook lists exports and
+// imports together with their declared figures, so it is never a register of receipts. Thread-safe: pure.
 #pragma once
 
 #include <cstddef>
@@ -19,9 +19,6 @@ inline constexpr std::string_view kRecordIdHeading = "Recorded as (ledger)";
 inline constexpr std::string_view kReplacesHeading = "Replaces (ledger)";
 /// The column that is empty if the reader may not see the price.
 inline constexpr std::string_view kValueHeading = "Value in US dollars";
-
-/// Returns true if a table with these headings is such a workbook, even if some of its columns were deleted.
-bool is_ledger_download(const std::vector<std::string>& headings);
 
 /// Finds the rows of a downloaded workbook that no `cert.issue` of the importing office stands for.
 class DownloadedRows {

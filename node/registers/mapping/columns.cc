@@ -5,6 +5,7 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "node/registers/mapping/headings.h"
+#include "node/registers/mapping/register_map.h"
 #include "proto/messages/schema.h"
 #include "proto/rules_features.h"
 #include "proto/text/message_json.h"
@@ -73,6 +74,10 @@ bool is_known_heading(std::string_view name) {
   // The header must be found in the same row before and after an upgrade of the rules.
   static const std::set<std::string> kKeys = known_keys(kFirstRulesVersion);
   return kKeys.contains(column_key(name)) || !meaning_of_heading(name).keys.empty() || !statistics_key_of(name).empty();
+}
+
+bool is_number_heading(std::string_view name) {
+  return meaning_of_heading(name).is(kNumberKey);
 }
 
 bool has_event_column(const std::vector<std::string>& cells) {

@@ -25,6 +25,8 @@ bool can_be_column(const google::protobuf::FieldDescriptor& field, std::uint32_t
 std::string column_key(std::string_view name);
 /// Returns true if the heading is a field name, or a known synonym from headings.json.
 bool is_known_heading(std::string_view name);
+/// Returns true if the heading stands only for certificate numbers.
+bool is_number_heading(std::string_view name);
 /// Returns true if one of the headings is "event" or "action", the column that holds each row's event name.
 bool has_event_column(const std::vector<std::string>& cells);
 /// Returns the index of the column in which failed_rows() wrote the errors, or the number of columns.

@@ -1,6 +1,7 @@
 #include "node/registers/mapping/headings.h"
 
 #include <absl/strings/str_replace.h>
+#include <absl/strings/str_split.h>
 
 #include <algorithm>
 #include <boost/json.hpp>
@@ -211,6 +212,10 @@ std::string normalized_words(std::string_view text) {
   return words;
 }
 
+std::vector<std::string> split_words(const std::string& text) {
+  return absl::StrSplit(text, ' ', absl::SkipEmpty());
+}
+
 HeadingMeaning meaning_of_heading(std::string_view name) {
   const auto symbol = take_other_symbol(name);
   // A translation into an unsupported script may follow a known heading.
@@ -220,8 +225,7 @@ HeadingMeaning meaning_of_heading(std::string_view name) {
   if (symbol) {
     // The slash in "Weight/ct" does not mean "per carat".
     HeadingMeaning whole = meaning_in_ledger_units(normalized_words(name));
-    if (name.contains('/') && whole.keys == std::vector<std::string>{"carats"} && symbol->key == "per carat")
-      return whole;
+    if (name.contains('/') && whole.is("carats") && symbol->key == "per carat") return whole;
     return {meaning.keys.empty() ? amount_keys_in(words) : std::move(meaning.keys), false, symbol->key};
   }
   if (!meaning.keys.empty()) return meaning;

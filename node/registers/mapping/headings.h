@@ -2,6 +2,7 @@
 // comparisons ignore case, accents and punctuation. Thread-safe: constants.
 #pragma once
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,6 +17,10 @@ struct HeadingMeaning {
   std::vector<std::string> keys;  ///< JSON keys of the likely fields; empty if the heading is unknown
   bool states_unit{};             ///< the heading includes the field's unit: "Weight (ct)"
   std::string other_unit;         ///< a unit in the heading that the ledger does not use, such as "EUR"
+
+  /// Returns true if the heading stands for this key and no other.
+  [[nodiscard]] bool is(std::string_view key) const { return keys.size() == 1 && keys.front() == key; }
+  [[nodiscard]] bool may_be(std::string_view key) const { return std::ranges::count(keys, key) > 0; }
 };
 
 /// Looks up the heading of a register's column. A unit or a date format may follow it: "Numéro du certificat", "Weight
@@ -113,5 +118,8 @@ inline constexpr std::string_view kUnknownLetter = "\uFFFD";
 /// Returns the words of a text in lower case, without accents, and separated by single spaces: "weight ct" for "Weight
 /// (ct)". Letters of unsupported scripts become kUnknownLetter. Returns "" if the text is not UTF-8.
 std::string normalized_words(std::string_view text);
+
+/// Splits a text at spaces.
+std::vector<std::string> split_words(const std::string& text);
 
 }  // namespace kimberlite::registers

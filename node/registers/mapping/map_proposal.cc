@@ -92,11 +92,11 @@ class Proposer {
         unassigned_(fields_of_event(event, rules_version)) {
     const std::vector<std::string> labels = column_labels(table.names);
     // Without a date of issue beside it, "Date of export" may be that date.
-    const bool dates_own_event = event.name != kIssueEvent || known_.has_key(kIssueDateKey) ||
-                                 std::ranges::any_of(table.names, [](const std::string& name) {
-                                   return column_key(name) == kIssueDateKey ||
-                                          std::ranges::count(meaning_of_heading(name).keys, kIssueDateKey) > 0;
-                                 });
+    const bool dates_own_event =
+        event.name != kIssueEvent || known_.has_key(kIssueDateKey) ||
+        std::ranges::any_of(table.names, [](const std::string& name) {
+          return column_key(name) == kIssueDateKey || meaning_of_heading(name).may_be(kIssueDateKey);
+        });
     for (std::size_t at = 0; at < labels.size(); ++at) {
       columns_.push_back({labels[at], meaning_of_heading(table.names[at]), column_key(table.names[at]),
                           ColumnCells(table.rows, at, hints.participants), "", false});
@@ -229,7 +229,7 @@ class Proposer {
 
   [[nodiscard]] NameMatch fit(const ProposedColumn& column, const FieldDescriptor& field) const {
     const std::string key = key_of(field);
-    const bool is_named = std::ranges::find(column.meaning.keys, key) != column.meaning.keys.end();
+    const bool is_named = column.meaning.may_be(key);
     if ((!is_named && column.own_key != key) || !column.meaning.other_unit.empty()) return NameMatch::kNone;
     // "Importer" usually heads companies, so it is the certificate's country only if its cells show that.
     const bool may_head_companies =
@@ -304,8 +304,7 @@ class Proposer {
         if (country != nullptr && column.own_key != keys.first && !column.cells.example().empty() &&
             column.cells.may_be(*country))
           return false;
-        return !column.settled &&
-               (column.own_key == keys.first || std::ranges::count(column.meaning.keys, keys.first) > 0);
+        return !column.settled && (column.own_key == keys.first || column.meaning.may_be(keys.first));
       };
       const auto pseudonyms = std::ranges::find_if(columns_, [&](const ProposedColumn& column) {
         return names_trader(column) && column.own_key != keys.second &&

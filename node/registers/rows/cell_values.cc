@@ -103,8 +103,7 @@ bool has_only_label_before_number(std::string_view cell) {
   if (!cell.contains(' ')) return true;
   const std::string_view words = words_before_number(cell);
   return normalized_words(words).empty() || is_word(Word::kRowNumber, words) ||
-         meaning_of_heading(words).keys == std::vector<std::string>{"number"} ||
-         without_words(Word::kTitle, words).empty();
+         meaning_of_heading(words).is("number") || without_words(Word::kTitle, words).empty();
 }
 
 Result<json::value> value_of_cell(const FieldDescriptor* field, std::string_view cell) {

@@ -1,7 +1,5 @@
 #include "node/registers/sheet/row_content.h"
 
-#include <absl/strings/str_split.h>
-
 #include <algorithm>
 #include <vector>
 
@@ -52,8 +50,7 @@ bool is_figure(std::string_view cell) {
   if (cell.contains("000") && is_scale(cell)) return false;
   if (only_digits(cell)) return true;
   if (parse_typed_date(cell, {0, 'd'}) || parse_typed_date(cell, {0, 'm'}) || is_short_date(cell)) return false;
-  const std::vector<std::string> words = absl::StrSplit(std::string(cell), ' ', absl::SkipEmpty());
-  return std::ranges::all_of(words, [](const std::string& word) {
+  return std::ranges::all_of(split_words(std::string(cell)), [](const std::string& word) {
     return std::ranges::any_of(word, is_decimal_digit) || is_ledger_unit(word) || !other_unit_in(word).empty();
   });
 }

@@ -67,9 +67,7 @@ bool is_group_headings(const Row& row) {
 /// Returns true for a title such as "Register of re-exports" above a table that says so itself, by naming sources.
 bool is_title_of_reexports(const Row& title, const Table& table) {
   const std::string text = text_of_row(title);
-  const auto names_sources = [](const std::string& name) {
-    return std::ranges::count(meaning_of_heading(name).keys, kSourcesKey) > 0;
-  };
+  const auto names_sources = [](const std::string& name) { return meaning_of_heading(name).may_be(kSourcesKey); };
   return contains_word(Word::kReexport, text) && risk_of(text) <= Risk::kUnknown &&
          risk_of(without_words(Word::kReexport, text)) == Risk::kNone &&
          std::ranges::any_of(table.names, names_sources);

@@ -1,7 +1,6 @@
 #include "node/registers/sheet/text_risk.h"
 
 #include <absl/strings/str_join.h>
-#include <absl/strings/str_split.h>
 
 #include <algorithm>
 #include <span>
@@ -22,10 +21,6 @@ namespace {
 constexpr std::size_t kAnalyzedBytesMax = 1'000;
 /// The most words in the name of a country.
 constexpr std::size_t kCountryWordsMax = 6;
-
-std::vector<std::string> split_words(const std::string& text) {
-  return absl::StrSplit(text, ' ', absl::SkipEmpty());
-}
 
 /// Returns true for a normalized word that is part of a date or period, such as "2026", "05", "1st", "q3" or "march".
 bool is_date_word(const std::string& word) {

@@ -53,7 +53,7 @@ std::string key_of_heading(const std::string& name) {
     if (!figure.empty() && (kFlows.at(at) != kProductionFlow || figure != "certs"))
       return figure_key(kFlows.at(at), figure);
   }
-  return meaning_of_heading(name).keys == std::vector<std::string>{"hs"} ? "hs" : figure_of_heading(name);
+  return meaning_of_heading(name).is("hs") ? "hs" : figure_of_heading(name);
 }
 
 /// Returns the flow of a key such as "exports_usd", or "".
@@ -67,12 +67,10 @@ bool is_period_key(std::string_view key) {
 }
 
 bool has_year_columns(const Table& table) {
-  return std::ranges::count_if(table.names, [](const std::string& name) {
-           const std::string words = normalized_words(name);
-           for (std::size_t at = 0; at < words.size(); at = std::min(words.find(' ', at), words.size()) + 1)
-             if (is_year(words.substr(at, words.find(' ', at) - at))) return true;
-           return false;
-         }) >= kYearColumnsMin;
+  const auto has_year = [](const std::string& name) {
+    return std::ranges::any_of(split_words(normalized_words(name)), is_year);
+  };
+  return std::ranges::count_if(table.names, has_year) >= kYearColumnsMin;
 }
 
 /// Returns true if most cells of the column name a flow.
@@ -234,10 +232,8 @@ void ask_about_missing_columns(const std::set<std::string_view>& events, SheetRe
 
 bool is_statistics(const Table& table) {
   const auto examined = std::span(table.rows).first(std::min(table.rows.size(), kRowsExamined));
-  const auto is_number = [](const std::string& name) {
-    return meaning_of_heading(name).keys == std::vector{std::string(kNumberKey)};
-  };
-  if (std::ranges::any_of(table.names, is_number) || std::ranges::any_of(examined, has_certificate)) return false;
+  if (std::ranges::any_of(table.names, is_number_heading) || std::ranges::any_of(examined, has_certificate))
+    return false;
   return has_year_columns(table) || std::ranges::any_of(table.names, [](const std::string& name) {
            const std::string key = key_of_heading(name);
            return is_period_key(key) || key == "flow" || !flow_of_key(key).empty();

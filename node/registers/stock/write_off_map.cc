@@ -38,7 +38,6 @@ struct WriteOffHeading {
 
 WriteOffHeading write_off_heading(const std::string& name) {
   const HeadingMeaning meaning = meaning_of_heading(name);
-  const auto means = [&](std::string_view key) { return std::ranges::count(meaning.keys, key) > 0; };
   const std::string rest = without_words(Word::kConnective, without_words(Word::kWriteOff, name));
   const auto is = [&](WordList list) { return is_word(list, name) || is_word(list, rest); };
   const bool is_rough = contains_word(Word::kUnworked, name);
@@ -48,7 +47,7 @@ WriteOffHeading write_off_heading(const std::string& name) {
   if (is_weight && (is_rough || contains_word(Word::kWeight, name)) && !name.contains('$') &&
       !normalized_words(name).contains("usd"))
     return {"carats", is_rough};
-  if (means("carats")) return {"carats", is_rough};
+  if (meaning.may_be("carats")) return {"carats", is_rough};
   if (is_bare_date_heading(name) || is_bare_date_heading(rest)) return {std::string(kWriteOffDateKey), true};
   const std::string period = statistics_key_of(statistics_key_of(name).empty() ? rest : name);
   if (period == "month" || period == "period") return {std::string(kWriteOffDateKey)};
@@ -58,10 +57,10 @@ WriteOffHeading write_off_heading(const std::string& name) {
   if (is(Word::kRemark)) return {"cause"};
   if (is(Word::kReference) || (rest != normalized_words(name) && is_word(Word::kRowNumber, rest)))
     return {std::string(kReferenceKey)};
-  if (means(kOriginKey) || rest == "origins") return {std::string(kOriginKey)};
-  if (means(kSourcesKey) || is(Word::kLot)) return {std::string(kSourcesKey), means(kSourcesKey)};
-  return means(kNumberKey) && !is_word(Word::kRowNumber, name) ? WriteOffHeading{std::string(kSourcesKey)}
-                                                               : WriteOffHeading();
+  if (meaning.may_be(kOriginKey) || rest == "origins") return {std::string(kOriginKey)};
+  if (meaning.may_be(kSourcesKey) || is(Word::kLot)) return {std::string(kSourcesKey), meaning.may_be(kSourcesKey)};
+  return meaning.may_be(kNumberKey) && !is_word(Word::kRowNumber, name) ? WriteOffHeading{std::string(kSourcesKey)}
+                                                                        : WriteOffHeading();
 }
 
 /// Returns true if a cell of the column states `kind`, or any kind if that is empty.
@@ -130,9 +129,9 @@ bool lists_write_offs(const Table& table) {
     return contains_word(Word::kWeight, name) || contains_word(Word::kUnworked, name);
   };
   const auto is_about_trade = [](const std::string& name) {
-    const std::vector<std::string> keys = meaning_of_heading(name).keys;
-    return keys == std::vector<std::string>{"importer"} || keys == std::vector<std::string>{"expiry_date"} ||
-           !local_date_key_of(name).empty() || is_word(Word::kExports, name) || is_word(Word::kImports, name);
+    const HeadingMeaning meaning = meaning_of_heading(name);
+    return meaning.is("importer") || meaning.is("expiry_date") || !local_date_key_of(name).empty() ||
+           is_word(Word::kExports, name) || is_word(Word::kImports, name);
   };
   if (!has_heading(is_weight) || has_heading(is_about_trade)) return false;
   const auto is_named = [](const std::string& text) { return contains_word(Word::kWriteOff, text); };
@@ -143,8 +142,7 @@ bool lists_write_offs(const Table& table) {
     return std::ranges::count(headings, key, &WriteOffHeading::key) > 0;
   };
   // Certificates are lost and seized too, and statistics have a kind "industrial".
-  const bool has_numbers = has_heading(
-      [](const std::string& name) { return meaning_of_heading(name).keys == std::vector{std::string(kNumberKey)}; });
+  const bool has_numbers = has_heading(is_number_heading);
   for (std::size_t at = 0; at < headings.size(); ++at)
     if (headings[at].key == "kind" && (headings[at].is_explicit || has_key("trader")) &&
         states_write_off_kind(table, at, has_numbers || !headings[at].is_explicit ? "polished" : ""))
