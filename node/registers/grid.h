@@ -1,12 +1,20 @@
 // The rows and cells of a sheet, independent of the file format. Thread-safe: plain values.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
 
 namespace kimberlite::registers {
+
+/// Returns the index of the first column whose `projection` equals `value`, or the number of columns.
+template <typename Columns, typename Value, typename Projection = std::identity>
+std::size_t index_of(const Columns& columns, const Value& value, Projection projection = {}) {
+  return static_cast<std::size_t>(std::ranges::find(columns, value, projection) - columns.begin());
+}
 
 struct Row {
   std::uint64_t line{};            ///< line number at which the row begins, from 1

@@ -130,7 +130,7 @@ Result<void> check_is_about_diamonds(const Table& table, const SheetReading& rea
 void add_examples(const Table& table, SheetReading& reading) {
   const std::vector<std::string> labels = column_labels(table.names);
   for (const auto& [label, key] : reading.map.columns) {
-    const auto column = static_cast<std::size_t>(std::ranges::find(labels, label) - labels.begin());
+    const std::size_t column = index_of(labels, label);
     const auto row = std::ranges::find_if(table.rows, [&](const Row& one) { return !cell_text(one, column).empty(); });
     reading.examples.push_back(row == table.rows.end() ? "" : excerpt_of(cell_text(*row, column)));
   }

@@ -24,8 +24,7 @@ bool is_later_field(const EventKind& event, const google::protobuf::FieldDescrip
 
 /// Returns the keys of the later fields of the events that the table names.
 std::set<std::string> later_keys_in(const Table& table, std::uint32_t rules_version) {
-  const auto column =
-      static_cast<std::size_t>(std::ranges::find(table.names, kAction, column_key) - table.names.begin());
+  const std::size_t column = index_of(table.names, kAction, column_key);
   std::set<const EventKind*> events;
   for (const Row& row : table.rows)
     if (column < row.cells.size()) events.insert(event_kind_named(trimmed(row.cells[column])));
@@ -85,7 +84,7 @@ bool has_event_column(const std::vector<std::string>& cells) {
 }
 
 std::size_t problem_column(const std::vector<std::string>& names) {
-  return static_cast<std::size_t>(std::ranges::find(names, kProblemKey, column_key) - names.begin());
+  return index_of(names, kProblemKey, column_key);
 }
 
 bool has_place_in_map(const Table& table, std::size_t column) {

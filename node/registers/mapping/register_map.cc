@@ -10,6 +10,7 @@
 #include <sstream>
 
 #include "kimberlite/v1/options.pb.h"
+#include "node/registers/grid.h"
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/statistics/statistics_keys.h"
@@ -247,14 +248,12 @@ std::vector<std::string> RegisterMap::missing() const {
 }
 
 std::string RegisterMap::key_of(std::string_view column) const {
-  const auto found =
-      std::ranges::find(columns, column, [](const auto& one) -> const std::string& { return one.first; });
+  const auto found = std::ranges::find_if(columns, [&](const auto& one) { return one.first == column; });
   return found == columns.end() ? std::string() : found->second;
 }
 
 std::size_t RegisterMap::find(const std::vector<std::string>& labels, std::string_view key) const {
-  const auto found = std::ranges::find(labels, key, [&](const std::string& label) { return key_of(label); });
-  return static_cast<std::size_t>(found - labels.begin());
+  return index_of(labels, key, [&](const std::string& label) { return key_of(label); });
 }
 
 bool RegisterMap::has_column(std::string_view column) const {

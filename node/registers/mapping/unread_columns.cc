@@ -75,7 +75,7 @@ class UnreadColumns {
 
   /// Reviews one column. `before` is the reason for which it was ignored earlier, or empty. Returns its new key.
   std::string review(const std::string& label, std::string_view before) {
-    const auto column = static_cast<std::size_t>(std::ranges::find(labels_, label) - labels_.begin());
+    const std::size_t column = index_of(labels_, label);
     if (is_ledger_heading(label)) {
       reading_.map.ignored[label] = kFromLedger;
       return {};
@@ -105,7 +105,7 @@ class UnreadColumns {
 
   /// Lists the alarming cells of a column that may hold any text.
   void watch(const std::string& label) {
-    const auto column = static_cast<std::size_t>(std::ranges::find(labels_, label) - labels_.begin());
+    const std::size_t column = index_of(labels_, label);
     const bool is_mark = mentions_cancellation(label);
     const auto is_alarming = [&](const std::string& cell) {
       // Goods that are written off are expected to be "seized" or "polished".
@@ -145,10 +145,7 @@ class UnreadColumns {
   }
 
   [[nodiscard]] std::size_t place_of_key(std::string_view key) const {
-    const auto found = std::ranges::find_if(labels_, [&](const std::string& label) {
-      return (reading_.kind == SheetKind::kEvents ? column_key(label) : reading_.map.key_of(label)) == key;
-    });
-    return static_cast<std::size_t>(found - labels_.begin());
+    return reading_.kind == SheetKind::kEvents ? index_of(labels_, key, column_key) : reading_.map.find(labels_, key);
   }
 
   /// If the column may hold any text (`is_lenient`), only units that are known by name count as units.

@@ -60,7 +60,7 @@ class EventSheetReader {
 
  private:
   [[nodiscard]] std::string cell_of(const Row& row, std::string_view key) const {
-    return columns_.value(row, static_cast<std::size_t>(std::ranges::find(keys_, key) - keys_.begin()));
+    return columns_.value(row, index_of(keys_, key));
   }
   [[nodiscard]] const EventKind* event_of(const Row& row) const { return event_kind_named(cell_of(row, kEventKey)); }
 

@@ -108,7 +108,7 @@ RegisterColumns::RegisterColumns(const Table& table, SheetReading& reading) : ta
 }
 
 std::size_t RegisterColumns::find(std::string_view key) const {
-  return static_cast<std::size_t>(std::ranges::find(columns_, key, &ReadColumn::key) - columns_.begin());
+  return index_of(columns_, key, &ReadColumn::key);
 }
 
 /// Infers the decimal separator and date order separately for each column, because weighing scales and spreadsheets

@@ -18,8 +18,7 @@ ContinuedCells::ContinuedCells(const Table& table, const SheetReading& reading) 
     const std::string key = reading.key_of_column(label);
     columns_.push_back({label, key, event == nullptr ? nullptr : column_field(*event, key)});
   }
-  leading_ = static_cast<std::size_t>(
-      std::ranges::find(columns_, event == nullptr ? "action" : kNumberKey, &ReadColumn::key) - columns_.begin());
+  leading_ = index_of(columns_, event == nullptr ? "action" : kNumberKey, &ReadColumn::key);
 }
 
 std::string ContinuedCells::first_column(const Row& row) const {

@@ -287,10 +287,8 @@ Result<void> check_statistics_shape(const Table& table, const RegisterMap& known
   const auto events = events_of(table, keys, known);
   const bool only_trade = event.empty() ? events == std::set{kTradeEvent} : event == kTradeEvent;
   if (!only_trade || table.rows.empty() || has_parts_of_years(table, keys)) return {};
-  const auto flow = std::ranges::find(keys, "flow");
-  const std::string column =
-      flow == keys.end() ? ""
-                         : " (see the column \"" + table.names[static_cast<std::size_t>(flow - keys.begin())] + "\")";
+  const std::size_t flow = index_of(keys, "flow");
+  const std::string column = flow == keys.size() ? "" : " (see the column \"" + table.names[flow] + "\")";
   return refuse("these statistics are yearly trade" + column + ", which cannot be imported",
                 "Use a table with one row for each quarter, and a column \"Quarter\".");
 }
