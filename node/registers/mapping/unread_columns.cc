@@ -272,7 +272,7 @@ class UnreadColumns {
     if (key == kAllocatedKey) return column_key(label) == key;
     const std::string& example = cells.example();
     const bool holds_dates = parse_typed_date(example, {0, 'd'}) && !only_digits(example);
-    if (holds_dates && !is_statistics && (field == nullptr || shape_of(*field) != Shape::kDate)) return false;
+    if (holds_dates && !is_statistics && !is_date_field(field)) return false;
     if (is_printed_key(map.event, key) && !local_date_key_of(label).empty()) return false;
     if (map.event == kIssueEvent && key == kSealsKey)
       return map.has_key(kShipDateKey) && !map.has_key(key) && std::ranges::any_of(example, is_decimal_digit);

@@ -57,7 +57,7 @@ Result<std::int64_t> PartColumns::add_drawn_weight(const Row& row, boost::json::
 }
 
 Result<void> PartColumns::settle_further_source(const Row& first, Row& row) const {
-  const std::string source = columns_.value(row, columns_.find(kSourcesKey));
+  const std::string source = columns_.value(row, kSourcesKey);
   if (source.empty() || row.cells.size() < columns_.all().size()) return {};
   const auto has = [&](std::size_t column) { return !columns_.value(row, column).empty(); };
   const auto repeats = [&](std::size_t column) {

@@ -86,6 +86,14 @@ bool is_measurement(const FieldDescriptor* field) {
          (shape_of(*field) == Shape::kHundredths || field_option(*field).default_() == v1::FieldOption::AS_DECLARED);
 }
 
+bool holds_goods(const FieldDescriptor* field) {
+  return can_sum(field) || (field != nullptr && field->is_repeated());
+}
+
+bool is_date_field(const FieldDescriptor* field) {
+  return field != nullptr && shape_of(*field) == Shape::kDate;
+}
+
 RegisterColumns::RegisterColumns(const Table& table, SheetReading& reading) : table_(table), reading_(reading) {
   // A file of failed rows already has the values of the rows that were above its own.
   const bool has_failed_rows = problem_column(table.names) < table.names.size();
@@ -101,9 +109,9 @@ RegisterColumns::RegisterColumns(const Table& table, SheetReading& reading) : ta
   for (std::size_t at = 0; at < columns_.size(); ++at) {
     const FieldDescriptor* field = columns_[at].field;
     if (field == nullptr) continue;
-    learn_notation(table, at);
-    if (shape_of(*field) == Shape::kHundredths) ask_about_rounding(table, at);
-    if (shape_of(*field) == Shape::kDate) ask_about_short_dates(table, at);
+    learn_notation(at);
+    if (shape_of(*field) == Shape::kHundredths) ask_about_rounding(at);
+    if (shape_of(*field) == Shape::kDate) ask_about_short_dates(at);
   }
 }
 
@@ -113,12 +121,12 @@ std::size_t RegisterColumns::find(std::string_view key) const {
 
 /// Infers the decimal separator and date order separately for each column, because weighing scales and spreadsheets
 /// format numbers differently.
-void RegisterColumns::learn_notation(const Table& table, std::size_t column) {
+void RegisterColumns::learn_notation(std::size_t column) {
   const auto& [label, key, field, is_detail] = columns_[column];
   const bool is_day = shape_of(*field) == Shape::kDate;
   if (field->message_type() == nullptr && !is_day && !can_sum(field)) return;
   FileNotationLearner learner;
-  for (const Row& row : table.rows) {
+  for (const Row& row : table_.rows) {
     if (row.is_exact(column)) continue;
     const std::string cell = cell_text(row, column);
     if (field->message_type() == nullptr)
@@ -128,7 +136,7 @@ void RegisterColumns::learn_notation(const Table& table, std::size_t column) {
   }
   Notations learned = learner.learned();
   if (field->message_type() != nullptr) return notations_.merge(learned);
-  if (is_day && learned[field].date_order != '\0') ask_about_swapped_dates(table, column);
+  if (is_day && learned[field].date_order != '\0') ask_about_swapped_dates(column);
   const Notation known = with_saved_notation(learned[field], answer_in(reading_.map.notation, label));
   traits_[column].notation = known;
   // Several columns of parts share one field.
@@ -144,11 +152,11 @@ void RegisterColumns::learn_notation(const Table& table, std::size_t column) {
 
 /// Asks whether day and month were swapped. A spreadsheet with a US locale stores 01/12/2026 as 12 January, but leaves
 /// 23/12/2026 as text. That depends on the computer that saved the file, so the answer's key identifies these dates.
-void RegisterColumns::ask_about_swapped_dates(const Table& table, std::size_t column) {
+void RegisterColumns::ask_about_swapped_dates(std::size_t column) {
   constexpr std::size_t kHashDigits = 8;
   std::string dates;
   std::string example;
-  for (const Row& row : table.rows) {
+  for (const Row& row : table_.rows) {
     const std::string date = row.is_exact(column) ? cell_text(row, column) : std::string();
     if (swap_day_and_month(date) == date) continue;
     dates += date;
@@ -169,10 +177,10 @@ void RegisterColumns::ask_about_swapped_dates(const Table& table, std::size_t co
       {"correct", "swapped"});
 }
 
-void RegisterColumns::ask_about_short_dates(const Table& table, std::size_t column) {
+void RegisterColumns::ask_about_short_dates(std::size_t column) {
   std::string orders(kDateOrders);  // those in which every short date is valid
   std::string example;
-  for (const Row& row : table.rows) {
+  for (const Row& row : table_.rows) {
     const std::string cell = cell_text(row, column);
     if (!is_short_date(cell)) continue;
     std::erase_if(orders, [&](char order) { return short_date(cell, order).empty(); });
@@ -193,10 +201,10 @@ void RegisterColumns::ask_about_short_dates(const Table& table, std::size_t colu
       std::move(choices));
 }
 
-void RegisterColumns::ask_about_rounding(const Table& table, std::size_t column) {
+void RegisterColumns::ask_about_rounding(std::size_t column) {
   const auto& [label, key, field, is_detail] = columns_[column];
   if (reading_.map.rounding.contains(label)) return;
-  for (const Row& row : table.rows) {
+  for (const Row& row : table_.rows) {
     const std::string cell = cell_text(row, column);
     const auto long_one = long_amount(cell, traits_[column].notation, unit_of(*field));
     if (!long_one || long_one->is_noise) continue;
@@ -241,7 +249,7 @@ std::string RegisterColumns::value(const Row& row, std::size_t column) const {
   if (const auto known = reading_.map.values.find(cell); known != reading_.map.values.end()) cell = known->second;
   const FieldDescriptor* field = columns_[column].field;
   if (can_sum(field)) return resolved_amount(std::move(cell), column);
-  return field != nullptr && shape_of(*field) == Shape::kDate ? resolved_date(std::move(cell), column) : cell;
+  return is_date_field(field) ? resolved_date(std::move(cell), column) : cell;
 }
 
 std::string RegisterColumns::value_or_above(const Row& row, std::size_t column) {

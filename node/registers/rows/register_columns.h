@@ -32,6 +32,12 @@ bool can_sum(const google::protobuf::FieldDescriptor* field);
 /// Returns true for fields whose empty cell takes no other value: weights, values, and counts of what has arrived.
 bool is_measurement(const google::protobuf::FieldDescriptor* field);
 
+/// Returns true for amounts, counts and lists, which a further row of a certificate adds to. `field` may be null.
+bool holds_goods(const google::protobuf::FieldDescriptor* field);
+
+/// Returns false if `field` is null.
+bool is_date_field(const google::protobuf::FieldDescriptor* field);
+
 class RegisterColumns {
  public:
   /// Infers each column's notation from all rows, and adds a question to `reading` for each ambiguity. REQUIRES:
@@ -41,6 +47,7 @@ class RegisterColumns {
   [[nodiscard]] const std::vector<ReadColumn>& all() const { return columns_; }
   /// Returns the index of the column with this key, or all().size() if there is none.
   [[nodiscard]] std::size_t find(std::string_view key) const;
+  [[nodiscard]] bool has(std::string_view key) const { return find(key) < columns_.size(); }
   /// Returns true if the column has this key, also in an event sheet.
   [[nodiscard]] bool holds(std::size_t column, std::string_view key) const {
     return reading_.key_of_column(columns_[column].label) == key;
@@ -54,6 +61,8 @@ class RegisterColumns {
   /// rounds amounts, and resolves ambiguous amounts and dates. A cell that cannot be resolved is returned as it is.
   /// Returns "" if there is no such column.
   [[nodiscard]] std::string value(const Row& row, std::size_t column) const;
+  /// Returns the value() of the column with this key.
+  [[nodiscard]] std::string value(const Row& row, std::string_view key) const { return value(row, find(key)); }
   /// Like value(), but fills an empty cell from the row above if the user chose that. Call it for the rows in file
   /// order.
   std::string value_or_above(const Row& row, std::size_t column);
@@ -74,10 +83,10 @@ class RegisterColumns {
     bool names_companies{};      ///< CompanyCells translates the cells, because it also needs the names
     std::string above;
   };
-  void learn_notation(const Table& table, std::size_t column);
-  void ask_about_swapped_dates(const Table& table, std::size_t column);
-  void ask_about_short_dates(const Table& table, std::size_t column);
-  void ask_about_rounding(const Table& table, std::size_t column);
+  void learn_notation(std::size_t column);
+  void ask_about_swapped_dates(std::size_t column);
+  void ask_about_short_dates(std::size_t column);
+  void ask_about_rounding(std::size_t column);
   [[nodiscard]] std::string resolved_amount(std::string cell, std::size_t column) const;
   [[nodiscard]] std::string resolved_date(std::string cell, std::size_t column) const;
 

@@ -50,10 +50,6 @@ bool occurs_once(const EventKind& event) {
   return !is_note && event.type->FindFieldByName("id") == nullptr;
 }
 
-bool is_date_field(const FieldDescriptor* field) {
-  return field != nullptr && shape_of(*field) == Shape::kDate;
-}
-
 class RegisterReader {
  public:
   RegisterReader(Table& table, const ReadingOptions& options, SheetReading& reading)
@@ -121,9 +117,7 @@ class RegisterReader {
     }
   }
 
-  [[nodiscard]] bool has_cell(const Row& row, std::string_view key) const {
-    return !columns_.value(row, columns_.find(key)).empty();
-  }
+  [[nodiscard]] bool has_cell(const Row& row, std::string_view key) const { return !columns_.value(row, key).empty(); }
 
   /// Returns true for goods that have not left or arrived yet, or whose import confirmation has not come back.
   [[nodiscard]] bool awaits_date(const Row& row) const {

@@ -9,16 +9,11 @@
 namespace kimberlite::registers {
 namespace {
 
-/// Returns true for amounts, counts and lists, which a further row of a certificate adds to.
-bool holds_goods(const ReadColumn& column) {
-  return can_sum(column.field) || (column.field != nullptr && column.field->is_repeated());
-}
-
 /// Returns true if the row has an HS code, and only a trader's name begins with a word for "total".
 bool has_only_trader_named_total(Row row, const RegisterColumns& columns) {
   for (std::size_t at = 0; at < std::min(row.cells.size(), columns.all().size()); ++at)
     if (is_trader_key(columns.all()[at].key) || is_company_key(columns.all()[at].key)) row.cells[at].clear();
-  return !columns.value(row, columns.find("hs")).empty() && !is_total_row(row);
+  return !columns.value(row, "hs").empty() && !is_total_row(row);
 }
 
 }  // namespace
@@ -46,7 +41,7 @@ RowKind kind_of_row(const Row& row, const RegisterColumns& columns) {
   if (full == 0 || (!number.empty() && !has_digits && 2 * full < read)) return RowKind::kNote;
   if (!number.empty()) return RowKind::kCertificate;
   for (std::size_t at = 0; at < columns.all().size(); ++at)
-    if (holds_goods(columns.all()[at]) && is_figure(cell_text(row, at))) return RowKind::kContinued;
+    if (holds_goods(columns.all()[at].field) && is_figure(cell_text(row, at))) return RowKind::kContinued;
   return RowKind::kNote;
 }
 
@@ -61,7 +56,7 @@ bool has_only_sums(const Row& row, const RegisterColumns& columns) {
 bool has_own_details(const Row& row, const RegisterColumns& columns) {
   for (std::size_t at = 0; at < columns.all().size(); ++at) {
     const ReadColumn& column = columns.all()[at];
-    if (is_value_key(column.key) && !holds_goods(column) && column.key != "origin" && !row.is_merged(at) &&
+    if (is_value_key(column.key) && !holds_goods(column.field) && column.key != "origin" && !row.is_merged(at) &&
         !cell_text(row, at).empty())
       return true;
   }

@@ -112,7 +112,7 @@ std::string_view reason_to_skip(const Row& row, const RegisterColumns& columns, 
 std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) {
   for (std::size_t at = 0; at < columns.all().size(); ++at) {
     const auto& [label, key, field, is_detail] = columns.all()[at];
-    const bool is_figure = can_sum(field) || (field != nullptr && shape_of(*field) == Shape::kDate);
+    const bool is_figure = can_sum(field) || is_date_field(field);
     if (row.is_exact(at) && is_rounded_number(cell_text(row, at)) && columns.holds(at, "seals")) {
       return Error{
           Reason::BAD_REQUEST, "seals",

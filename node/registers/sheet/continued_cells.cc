@@ -28,11 +28,10 @@ std::string ContinuedCells::first_column(const Row& row) const {
     const auto& [label, key, field, is_detail] = columns_[at];
     const std::string cell = cell_text(row, at);
     if (cell.empty() || (!is_value_key(key) && key != kCancelledKey)) continue;
-    if (field != nullptr && (can_sum(field) || field->is_repeated()) && is_figure(cell)) return {};
+    if (holds_goods(field) && is_figure(cell)) return {};
     // Words in a column of amounts or dates, such as the name of a month, are reviewed as notes.
-    const bool is_date_column = field != nullptr && shape_of(*field) == Shape::kDate;
     if (can_sum(field) || is_amount_key(key) ||
-        (is_date_column && !parse_typed_date(cell, {0, 'd'}) && !is_short_date(cell)))
+        (is_date_field(field) && !parse_typed_date(cell, {0, 'd'}) && !is_short_date(cell)))
       continue;
     if (first.empty()) first = label;
   }

@@ -20,13 +20,13 @@ bool is_published_production(const Table& table) {
 }  // namespace
 
 std::string_view flow_of_row(const Row& row, const RegisterColumns& columns, const RegisterMap& map) {
-  const std::string cell = columns.value(row, columns.find("flow"));
+  const std::string cell = columns.value(row, "flow");
   return flow_named(cell.empty() ? answer_in(map.defaults, "flow") : cell);
 }
 
 RowPeriods::RowPeriods(const Table& table, const RegisterColumns& columns, SheetReading& reading) : columns_(columns) {
-  const bool has_production_columns = reading.map.event == kProductionEvent &&
-                                      columns.find(figure_key(kProductionFlow, "carats")) < columns.all().size();
+  const bool has_production_columns =
+      reading.map.event == kProductionEvent && columns.has(figure_key(kProductionFlow, "carats"));
   int highest = 0;
   for (const Row& row : table.rows) {
     const auto period = as_written(row);
@@ -49,7 +49,7 @@ RowPeriods::RowPeriods(const Table& table, const RegisterColumns& columns, Sheet
 Result<WrittenPeriod> RowPeriods::as_written(const Row& row) const {
   WrittenPeriod period;
   for (const std::string_view key : {"period", "year", "half_year", "quarter"}) {
-    const std::string cell = columns_.value(row, columns_.find(key));
+    const std::string cell = columns_.value(row, key);
     if (cell.empty()) continue;
     auto part = parse_written_period(cell);
     if (part && part->kind == Kind::kNumbered && key == "half_year") part->kind = Kind::kHalfYear;

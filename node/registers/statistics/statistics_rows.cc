@@ -89,9 +89,13 @@ class StatisticsReader {
   [[nodiscard]] bool is_own(const std::string& actor) const {
     return actor.empty() || options_.signers.empty() || options_.signers.contains(actor);
   }
-  [[nodiscard]] bool has(std::string_view key) const { return columns_.find(key) < columns_.all().size(); }
+  /// Returns true if the table may split the report by partner, HS code, category or direction of trade.
+  [[nodiscard]] bool has_several_rows(const Report& report) const {
+    return columns_.has("partner") || columns_.has("hs") || columns_.has("category") || report.event == kTradeEvent;
+  }
+
   [[nodiscard]] std::string text_of(const Row& row, std::string_view key) const {
-    std::string cell = columns_.value(row, columns_.find(key));
+    std::string cell = columns_.value(row, key);
     return cell.empty() ? std::string(answer_in(reading_.map.defaults, key)) : cell;
   }
 
@@ -138,7 +142,7 @@ class StatisticsReader {
       if (event_of_flow(flow) == reading_.map.event && has_figures(row, flow)) parts.push_back(flow);
     if (parts.empty() && has_figures(row, "")) parts.emplace_back();
     const bool is_placed =
-        std::ranges::any_of(kReportKeys, [&](auto key) { return !columns_.value(row, columns_.find(key)).empty(); });
+        std::ranges::any_of(kReportKeys, [&](auto key) { return !columns_.value(row, key).empty(); });
     if (parts.empty() ? !periods_.period_of(row, true) : !is_placed && reports_.empty())
       return side_text_.review_note(row);
     if (parts.empty()) return reading_.skip(row.line, "no_figures");
@@ -150,10 +154,9 @@ class StatisticsReader {
     ask_about_empty_cells(row);
     Report next{.line = row.line, .event = flow.empty() ? reading_.map.event : event_of_flow(flow)};
     auto added = place_row(row, flow, next);
-    const bool may_be_part = has("partner") || has("hs") || has("category") || next.event == kTradeEvent;
     const bool names_period =
         !text_of(row, "period").empty() || !text_of(row, "quarter").empty() || !text_of(row, "half_year").empty();
-    if (!added && may_be_part && names_period && !periods_.period_of(row, flow == kProductionFlow))
+    if (!added && has_several_rows(next) && names_period && !periods_.period_of(row, flow == kProductionFlow))
       unplaced_lines_.emplace(std::pair(next.actor, next.event), row.line);
     Report& report = report_for(std::move(next), row);
     if (added) added = add_row(written, row, parts, report);
@@ -179,7 +182,7 @@ class StatisticsReader {
 
   Result<std::string> actor_of(const Row& row) {
     const std::string text = text_of(row, "actor");
-    if (!has("actor") && text.empty()) return std::string();
+    if (!columns_.has("actor") && text.empty()) return std::string();
     if (text.empty())
       return fail(Reason::BAD_REQUEST, "actor", "the row names no country", "Enter one, such as Botswana.");
     const auto country = country_of(text, options_.participants);
@@ -212,8 +215,7 @@ class StatisticsReader {
     std::size_t place = reports_.size();
     if (!next.period.empty()) {
       place = places_.emplace(std::pair(next.actor, next.period), place).first->second;
-    } else if (last_report_ &&
-               (has("partner") || has("hs") || has("category") || has("flow") || next.event == kTradeEvent)) {
+    } else if (last_report_ && (has_several_rows(next) || columns_.has("flow"))) {
       const Report& above = reports_[*last_report_];
       const bool has_same_actor = text_of(row, "actor").empty() || (!next.actor.empty() && next.actor == above.actor);
       if (has_same_actor && above.event == next.event && !above.period.empty()) place = *last_report_;
@@ -253,11 +255,11 @@ class StatisticsReader {
     figures.is_total = figures.is_total || is_world_or_total(partner);
     figures.hs = is_world_or_total(code) ? "" : normalize_code(field_option(*statistics_field("hs")), code);
     figures.details.append(figures.is_total ? "" : partner).append("\n").append(code);
-    const bool needs_code = has("partner") ? !figures.is_total : has("hs");
+    const bool needs_code = columns_.has("partner") ? !figures.is_total : columns_.has("hs");
     if ((needs_code || !figures.hs.empty()) && std::ranges::count(kRoughCodes, figures.hs) == 0)
       return fail(Reason::FIELD_OUT_OF_RANGE, "hs", quoted_excerpt(code) + " is not an HS code of rough diamonds",
                   "Use 710210, 710221 or 710231.");
-    if (!has("partner") || figures.is_total) return {};
+    if (!columns_.has("partner") || figures.is_total) return {};
     if (partner.empty())
       return fail(Reason::BAD_REQUEST, "partner", "the row names no trading partner", "Enter one, such as India.");
     const auto country = known_country_of(partner, options_.participants);
