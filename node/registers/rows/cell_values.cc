@@ -133,19 +133,30 @@ Result<json::value> value_of_cell(const FieldDescriptor* field, std::string_view
   return list;
 }
 
-std::optional<Error> entry_fault(const FieldDescriptor& list, const json::array& entries) {
-  const bool is_goods = list.message_type() == v1::HsLine::descriptor();
-  if (!is_goods && list.message_type() != v1::Source::descriptor()) return std::nullopt;
-  for (const json::value& entry : entries) {
+std::optional<Error> store_cell(const FieldDescriptor* field, std::string_view cell, const std::string& name,
+                                json::object& fields) {
+  auto value = value_of_cell(field, cell);
+  if (!value) return value.error();
+  const json::value& stored = fields[name] = *std::move(value);
+  if (!stored.is_array()) return std::nullopt;
+  const bool is_goods = field->message_type() == v1::HsLine::descriptor();
+  if (!is_goods && field->message_type() != v1::Source::descriptor()) return std::nullopt;
+  for (const json::value& entry : stored.get_array()) {
     const std::string text = text_at(entry.get_object(), is_goods ? "hs" : "number");
-    if (begins_entry(list, text + ":")) continue;
+    if (begins_entry(*field, text + ":")) continue;
     return Error{
-        Reason::FIELD_OUT_OF_RANGE, json_name(list),
+        Reason::FIELD_OUT_OF_RANGE, json_name(*field),
         quoted_excerpt(text) + (is_goods ? " is not one HS code, such as 7102.31" : " is not one certificate or lot"),
         is_goods ? "Give each code a row of its own, with its weight and value."
                  : "Write each source with its weight, as in AO-0000123 (10.50 ct)."};
   }
   return std::nullopt;
+}
+
+std::vector<std::string> choices_of(const google::protobuf::EnumDescriptor& type) {
+  std::vector<std::string> names;
+  for (int index = 1; index < type.value_count(); ++index) names.push_back(value_name(*type.value(index)));
+  return names;
 }
 
 std::optional<Country> known_country_of(std::string_view text, const ParticipantNames& participants) {

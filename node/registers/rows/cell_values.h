@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "node/registers/grid.h"
 #include "node/registers/import_line.h"
@@ -38,8 +39,12 @@ bool has_only_label_before_number(std::string_view cell);
 /// has the wrong number of parts.
 Result<boost::json::value> value_of_cell(const google::protobuf::FieldDescriptor* field, std::string_view cell);
 
-/// Returns an error if a result of value_of_cell() has an HS code or a source that is malformed.
-std::optional<Error> entry_fault(const google::protobuf::FieldDescriptor& list, const boost::json::array& entries);
+/// Stores the value_of_cell() in `fields` under `name`. Returns its error, or one for a malformed HS code or source.
+std::optional<Error> store_cell(const google::protobuf::FieldDescriptor* field, std::string_view cell,
+                                const std::string& name, boost::json::object& fields);
+
+/// Returns the names of the values that a user can choose.
+std::vector<std::string> choices_of(const google::protobuf::EnumDescriptor& type);
 
 /// Like country_of(), but returns nullopt for two letters that are no country's code, and for a text such as "India?".
 std::optional<Country> known_country_of(std::string_view text, const ParticipantNames& participants);

@@ -227,16 +227,14 @@ std::optional<Error> CertificateRows::read_value(const Input& input, std::string
     return read_origin_cell(cell, input.is_printed ? *event_kind_named(kRecordEvent) : event_, participants_, reading_,
                             fields, marks);
   if (column.field != nullptr && column.field->enum_type() != nullptr) cell = english_choice(*column.field, cell);
-  auto value = value_of_cell(column.field, cell);
-  if (!value) return value.error();
-  const boost::json::value& stored = fields[input.name] = *std::move(value);
-  return stored.is_array() ? entry_fault(*column.field, stored.get_array()) : code_fault(column, cell);
+  if (auto fault = store_cell(column.field, cell, input.name, fields)) return fault;
+  return code_fault(column, cell);
 }
 
 /// Returns an error if the cell is not a valid certificate number, country, code or choice. Except for a number,
 /// it also adds a question about what the text means.
 std::optional<Error> CertificateRows::code_fault(const ReadColumn& column, const std::string& cell) {
-  if (column.field == nullptr) return std::nullopt;
+  if (column.field == nullptr || column.field->is_repeated()) return std::nullopt;
   const v1::FieldOption& option = field_option(*column.field);
   if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER &&
       !(option.as_printed() ? is_certificate_number(cell) : is_certificate_id(cell))) {
@@ -252,11 +250,8 @@ std::optional<Error> CertificateRows::code_fault(const ReadColumn& column, const
     return unknown_value(column, cell, "unknown_country", reading_);
   if (option.form() == v1::FieldOption::HOLDER && !is_holder_code(normalize_code(option, cell)))
     return unknown_value(column, cell, "unknown_code", reading_);
-  if (const auto* type = column.field->enum_type(); type != nullptr && enum_value_named(*type, cell) == nullptr) {
-    std::vector<std::string> choices;
-    for (int index = 1; index < type->value_count(); ++index) choices.push_back(value_name(*type->value(index)));
-    return unknown_choice(column.key, cell, std::move(choices), reading_);
-  }
+  if (const auto* type = column.field->enum_type(); type != nullptr && enum_value_named(*type, cell) == nullptr)
+    return unknown_choice(column.key, cell, choices_of(*type), reading_);
   return std::nullopt;
 }
 

@@ -33,15 +33,8 @@
 namespace kimberlite::registers {
 namespace {
 
-std::vector<std::string> write_off_kind_names() {
-  const auto& type = *v1::WriteOffKind_descriptor();
-  std::vector<std::string> names;
-  for (int index = 1; index < type.value_count(); ++index) names.push_back(value_name(*type.value(index)));
-  return names;
-}
-
 Error unknown_write_off_kind(const std::string& cell, SheetReading& reading) {
-  std::vector<std::string> choices = write_off_kind_names();
+  std::vector<std::string> choices = choices_of(*v1::WriteOffKind_descriptor());
   choices.emplace_back(kSkip);
   return unknown_choice("kind", cell, std::move(choices), reading,
                         " Skip a domestic sale, because those goods stay in the country's stock.");
@@ -201,11 +194,7 @@ class WriteOffReader {
     if (key == "cause" && mentions_cancellation(cell))
       return Error{Reason::BAD_REQUEST, key, "the remark mentions a cancellation",
                    "Remove the row, or reword the remark."};
-    const auto* field = column_field(event_, key);
-    auto value = value_of_cell(field, cell);
-    if (!value) return value.error();
-    const boost::json::value& stored = line.fields[key] = *std::move(value);
-    return stored.is_array() ? entry_fault(*field, stored.get_array()) : std::nullopt;
+    return store_cell(column_field(event_, key), cell, key, line.fields);
   }
 
   const ParticipantNames& participants_;
@@ -227,7 +216,7 @@ std::vector<ImportLine> read_write_off_rows(Table table, const ReadingOptions& o
     reading.ask_nonblocking(
         "default", "kind", "missing_field", {{"field", "kind"}},
         "No column says what happened to the goods. Add a column \"Reason\", or give the reason for all rows.",
-        write_off_kind_names());
+        choices_of(*v1::WriteOffKind_descriptor()));
   WriteOffReader reader(table, options, reading);
   std::vector<ImportLine> lines;
   for (Row& row : table.rows) reader.read(std::move(row), lines);
