@@ -40,49 +40,44 @@ class RowJoiner {
   RowJoiner(Message& into, const Message& more, const FieldDescriptor* goods, bool is_split)
       : into_(into), more_(more), goods_(goods), is_split_(is_split) {}
 
-  /// Merges the second row's message into the first. If they conflict, returns the field and a description instead.
-  std::optional<std::pair<std::string, Explanation>> run() {
+  /// Merges the second row's message into the first. Fails if they conflict, with a cause whose subject is that row.
+  Result<void> run() {
     const auto& type = *into_.GetDescriptor();
     const bool adds_goods = goods_ != nullptr && (states(more_, "weight_centicarats") || states(more_, "value_cents"));
     if (adds_goods && entries(more_) == 0)
-      return std::pair(
-          json_name(*goods_),
-          Explanation("lists no goods", "Enter its HS code or, if that row is a total, write Total in it."));
+      return fail(Reason::BAD_REQUEST, json_name(*goods_), "lists no goods",
+                  "Enter its HS code or, if that row is a total, write Total in it.");
     for (const char* name : {"weight_centicarats", "value_cents"}) {
       // The first row of a re-export may have the value of all its sources.
       if (!adds_goods || states(into_, name) == states(more_, name) ||
           (is_source_without_value() && states(into_, name)))
         continue;
-      return std::pair(
-          json_name(*type.FindFieldByName(name)),
-          Explanation("states this amount and the first does not, or the reverse", "Enter it in every row of goods."));
+      return fail(Reason::BAD_REQUEST, json_name(*type.FindFieldByName(name)),
+                  "states this amount and the first does not, or the reverse", "Enter it in every row of goods.");
     }
     if (adds_goods && has_same_amounts())
-      return std::pair(
-          json_name(*goods_),
-          Explanation("repeats the carats and value, which could be the total or the amount for each HS code",
-                      "Put all goods in one row, each as CODE:CARATS:USD."));
+      return fail(Reason::BAD_REQUEST, json_name(*goods_),
+                  "repeats the carats and value, which could be the total or the amount for each HS code",
+                  "Put all goods in one row, each as CODE:CARATS:USD.");
     for (int index = 0; index < type.field_count(); ++index) {
       const FieldDescriptor* field = type.field(index);
       if (is_split_ && is_amount(*field) && has(into_, *field) != has(more_, *field))
-        return std::pair(json_name(*field),
-                         Explanation("states this received amount and the first does not, or the reverse",
-                                     "Enter it in every row of the certificate, or in none."));
-      if (field->is_repeated() || !has(more_, *field)) continue;
-      if (!has(into_, *field)) continue;
+        return fail(Reason::BAD_REQUEST, json_name(*field),
+                    "states this received amount and the first does not, or the reverse",
+                    "Enter it in every row of the certificate, or in none.");
+      if (field->is_repeated() || !has(more_, *field) || !has(into_, *field)) continue;
       const bool same = number(into_, *field) == number(more_, *field) &&
                         message_to_json(into_)[json_name(*field)] == message_to_json(more_)[json_name(*field)];
       if (is_count(*field) && same)
-        return std::pair(
-            json_name(*field),
-            Explanation("repeats the number of parcels, which could mean the same parcels or additional ones",
-                        "Enter the total in the first row, and leave the cell in the second row empty."));
+        return fail(Reason::BAD_REQUEST, json_name(*field),
+                    "repeats the number of parcels, which could mean the same parcels or additional ones",
+                    "Enter the total in the first row, and leave the cell in the second row empty.");
       if (!same && !is_count(*field) && !is_amount(*field))
-        return std::pair(json_name(*field),
-                         Explanation("has a different value in this field", "Use the same value in both rows."));
+        return fail(Reason::BAD_REQUEST, json_name(*field), "has a different value in this field",
+                    "Use the same value in both rows.");
     }
     add_all(type);
-    return std::nullopt;
+    return {};
   }
 
  private:
@@ -201,10 +196,10 @@ void join_rows(ImportLine& first, ImportLine next, const EventKind& event, bool 
   const auto more = open_event(*next.event);
   const std::unique_ptr<Message> joined(content->message->New());
   joined->CopyFrom(*content->message);
-  if (const auto contradiction = RowJoiner(*joined, *more->message, goods_of(event), is_split).run()) {
-    return reject_line(
-        first, {Reason::BAD_REQUEST, contradiction->first,
-                contradiction->second.prefixed(lines_of(first, next) + " belong to one certificate, but the second ")});
+  if (auto merged = RowJoiner(*joined, *more->message, goods_of(event), is_split).run(); !merged) {
+    Error& fault = merged.error();
+    fault.message = fault.message.prefixed(lines_of(first, next) + " belong to one certificate, but the second ");
+    return reject_line(first, std::move(fault));
   }
   first.event = std::make_shared<v1::Event>(make_event(*joined));
   field_sets.join(first, next);
