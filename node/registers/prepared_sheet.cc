@@ -49,28 +49,20 @@ Result<void> map_event_sheet(const Table& table, RegisterMap& known, SheetReadin
 }
 
 /// Sets `reading.map`. Returns the earlier answers that were applied.
-Result<RegisterMap> map_columns(Table& table, const RegisterMap& answers, const ReadingOptions& options,
-                                SheetReading& reading) {
+Result<RegisterMap> map_columns(Table& table, RegisterMap known, const ReadingOptions& options, SheetReading& reading) {
   if (reading.kind == SheetKind::kWriteOffs) {
-    TRY(map_write_offs(table, answers, reading));
-    return answers;
-  }
-  if (reading.kind == SheetKind::kRegister) {
-    pad_short_numbers(table, answers, options);
-    add_number_prefixes(table, answers, options.participants, reading);
-    const std::string& event =
-        options.event.empty() && !is_statistics_event(answers.event) ? answers.event : options.event;
-    TRY(propose_register_map(table, {event, answers, options.participants, options.party}, reading));
-    return answers;
-  }
-  RegisterMap known = answers;
-  if (reading.kind == SheetKind::kEvents) {
+    TRY(map_write_offs(table, known, reading));
+  } else if (reading.kind == SheetKind::kRegister) {
+    pad_short_numbers(table, known, options);
+    add_number_prefixes(table, known, options.participants, reading);
+    TRY(propose_register_map(table, known, options, reading));
+  } else if (reading.kind == SheetKind::kEvents) {
     TRY(map_event_sheet(table, known, reading));
-    return known;
+  } else {
+    if (has_fixed_headings(table)) add_fixed_answers(table, known);
+    TRY(check_statistics_shape(table, known, options.event));
+    map_statistics(table, known, options, reading);
   }
-  if (has_fixed_headings(table)) add_fixed_answers(table, known);
-  TRY(check_statistics_shape(table, known, options.event));
-  map_statistics(table, known, options, reading);
   return known;
 }
 
@@ -142,8 +134,7 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
   TRY_ASSIGN(Table table, read_table(bytes, options.source));
   SheetReading reading{.rules_version = options.rules_version, .despite = options.despite};
   TRY_ASSIGN(SavedMaps saved, settle_header(table, options, reading));
-  const std::string opposite =
-      opposite_event(table, saved.own.value_or(RegisterMap()), options.participants, options.party);
+  const std::string opposite = opposite_event(table, saved.own.value_or(RegisterMap()), options);
   // One such heading is enough, because the user may have deleted the other columns.
   reading.is_download = std::ranges::any_of(table.names, is_ledger_heading);
   if (reading.is_download && options.event.starts_with("receipt."))

@@ -14,6 +14,7 @@
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/origin_cells.h"
+#include "node/registers/statistics/statistics_keys.h"
 #include "node/registers/stock/allocated_rows.h"
 #include "proto/base/digits.h"
 #include "proto/base/formats.h"
@@ -83,13 +84,13 @@ struct ProposedColumn {
 
 class Proposer {
  public:
-  Proposer(const Table& table, const MappingHints& hints, const EventKind& event, std::uint32_t rules_version)
+  Proposer(const Table& table, const RegisterMap& known, const ReadingOptions& options, const EventKind& event)
       : table_(table),
         event_(event),
-        rules_version_(rules_version),
-        known_(hints.known),
+        rules_version_(options.rules_version),
+        known_(known),
         extra_keys_(extra_keys(event)),
-        unassigned_(fields_of_event(event, rules_version)) {
+        unassigned_(fields_of_event(event, options.rules_version)) {
     const std::vector<std::string> labels = column_labels(table.names);
     // Without a date of issue beside it, "Date of export" may be that date.
     const bool dates_own_event =
@@ -99,7 +100,7 @@ class Proposer {
         });
     for (std::size_t at = 0; at < labels.size(); ++at) {
       columns_.push_back({labels[at], meaning_of_heading(table.names[at]), column_key(table.names[at]),
-                          ColumnCells(table.rows, at, hints.participants), "", false});
+                          ColumnCells(table.rows, at, options.participants), "", false});
       if (std::string key = local_date_key_of(table.names[at]); dates_own_event && field_named(key) != nullptr)
         columns_.back().meaning = {{std::move(key)}, false, {}};
       // A bare "Allocated" more likely refers to an officer or a blank form.
@@ -541,17 +542,19 @@ void ask_about_missing_fields(SheetReading& reading) {
 
 }  // namespace
 
-Result<void> propose_register_map(const Table& table, const MappingHints& hints, SheetReading& reading) {
+Result<void> propose_register_map(const Table& table, const RegisterMap& known, const ReadingOptions& options,
+                                  SheetReading& reading) {
+  const std::string& chosen = options.event.empty() && !is_statistics_event(known.event) ? known.event : options.event;
   const auto proposal_for = [&](std::string_view event) {
-    return Proposer(table, hints, *event_kind_named(event), reading.rules_version).run();
+    return Proposer(table, known, options, *event_kind_named(event)).run();
   };
-  MapProposal best = proposal_for(hints.event.empty() ? kIssueEvent : std::string_view(hints.event));
-  const std::string exporter = first_exporter(table, best.map, hints.participants);
-  if (hints.event.empty() && !hints.party.empty() && !exporter.empty() && exporter != hints.party) {
+  MapProposal best = proposal_for(chosen.empty() ? kIssueEvent : std::string_view(chosen));
+  const std::string exporter = first_exporter(table, best.map, options.participants);
+  if (chosen.empty() && !options.party.empty() && !exporter.empty() && exporter != options.party) {
     best = proposal_for(kReceiptEvent);
-  } else if (hints.event.empty()) {
+  } else if (chosen.empty()) {
     // Only the exporter records a receipt from paper.
-    const bool may_record_receipts = !exporter.empty() && exporter == hints.party &&
+    const bool may_record_receipts = !exporter.empty() && exporter == options.party &&
                                      has_feature(reading.rules_version, RulesFeature::kUnconnectedParticipants);
     for (const std::string_view event : kOtherEvents) {
       if (event == kPaperReceiptEvent && !may_record_receipts) continue;
@@ -574,29 +577,24 @@ Result<void> propose_register_map(const Table& table, const MappingHints& hints,
   reading.map = std::move(best.map);
   reading.notices.merge(best.notices);
   for (Question& question : best.questions) reading.ask(std::move(question));
-  settle_basis(table, exporter, hints.participants, reading);
+  settle_basis(table, exporter, options.participants, reading);
   ask_about_missing_fields(reading);
   return {};
 }
 
-std::string opposite_event(const Table& table, const RegisterMap& known, const ParticipantNames& participants,
-                           const std::string& party) {
-  if (party.empty() || (known.event != kIssueEvent && known.event != kReceiptEvent)) return {};
-  const std::string exporter = first_exporter(table, known, participants);
-  const std::string_view event = exporter == party ? kIssueEvent : kReceiptEvent;
-  return event == known.event || !participants.contains(exporter) ? std::string() : std::string(event);
+std::string opposite_event(const Table& table, const RegisterMap& known, const ReadingOptions& options) {
+  if (options.party.empty() || (known.event != kIssueEvent && known.event != kReceiptEvent)) return {};
+  const std::string exporter = first_exporter(table, known, options.participants);
+  const std::string_view event = exporter == options.party ? kIssueEvent : kReceiptEvent;
+  return event == known.event || !options.participants.contains(exporter) ? std::string() : std::string(event);
 }
 
 Question other_unit_question(const std::string& label, const std::string& unit, const std::string& key) {
-  return {"columns",
-          label,
-          "other_unit",
-          {{"unit", unit}, {"field", key}},
-          "The heading suggests that this column is in " + unit + ", but the field \"" + key +
-              "\" uses a different unit. Ignore the column and add one in the right unit, or assign the field if the "
-              "unit is already right.",
-          {"", key},
-          true};
+  const std::string text =
+      "The heading suggests that this column is in " + unit + ", but the field \"" + key +
+      "\" uses a different unit. Ignore the column and add one in the right unit, or assign the field if the "
+      "unit is already right.";
+  return {"columns", label, "other_unit", {{"unit", unit}, {"field", key}}, text, {"", key}, true};
 }
 
 Question two_columns_question(const std::string& label, const std::string& key, std::vector<std::string> choices) {

@@ -8,33 +8,27 @@
 
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/reading.h"
+#include "node/registers/reading_options.h"
 #include "node/registers/sheet/table.h"
 #include "proto/base/error.h"
-#include "proto/text/countries.h"
 
 namespace kimberlite::registers {
 
 /// A list for this event is expected to mention cancellations.
 inline constexpr std::string_view kVoidEvent = "cert.void";
 
-/// The context for mapping a register's columns.
-struct MappingHints {
-  const std::string& event;              ///< the event that each row becomes; empty: inferred from the columns
-  const RegisterMap& known;              ///< the user's earlier answers
-  const ParticipantNames& participants;  ///< empty if unknown
-  /// The participant whose office keeps the register, or empty if unknown. If the register lists certificates of other
-  /// participants, its rows are read as receipts (receipt.confirm) instead of newly issued certificates.
-  const std::string& party;
-};
-
 /// Sets `reading.map`, and adds questions about ambiguous columns and missing fields. Columns that supply no field get
 /// an empty key. Fails with BAD_REQUEST if no column holds certificate numbers.
-Result<void> propose_register_map(const Table& table, const MappingHints& hints, SheetReading& reading);
+///
+/// `known` has the user's earlier answers. Unless they or the options name the event, it is inferred from the columns.
+/// If the register lists certificates of another participant than `options.party`, its rows are then read as receipts
+/// (receipt.confirm) instead of newly issued certificates.
+Result<void> propose_register_map(const Table& table, const RegisterMap& known, const ReadingOptions& options,
+                                  SheetReading& reading);
 
 /// Returns the event that the table needs instead of `known.event`, or "". An office may list both its own certificates
-/// and its arrivals under the same headings. `party` is the office's participant, or empty.
-std::string opposite_event(const Table& table, const RegisterMap& known, const ParticipantNames& participants,
-                           const std::string& party);
+/// and its arrivals under the same headings.
+std::string opposite_event(const Table& table, const RegisterMap& known, const ReadingOptions& options);
 
 /// Returns the question about a column whose heading names another unit than the field `key` has.
 Question other_unit_question(const std::string& label, const std::string& unit, const std::string& key);
