@@ -99,21 +99,19 @@ bool is_lock_file(std::string_view bytes, std::string_view name) {
   return bytes.size() == kBytes && bytes[0] != '\0' && bytes[0] == bytes[kWideName] && bytes[kWideName + 1] == '\0';
 }
 
+/// Returns an empty message if the file may be text or a ZIP archive.
+UnsupportedFile unsupported_file_message(std::string_view bytes, std::string_view name) {
+  if (is_lock_file(bytes, name)) return kLockFile;
+  if (bytes.starts_with(kCompoundFileMagic)) return compound_file_message(bytes);
+  for (const auto& [at, magic, message] : kMagicBytes)
+    if (bytes.size() > at && bytes.substr(at).starts_with(magic)) return message;
+  return markup_message(bytes);
+}
+
 }  // namespace
 
 std::optional<Error> unsupported_file_error(std::string_view bytes, std::string_view name) {
-  UnsupportedFile message;
-  const auto kind = std::ranges::find_if(kMagicBytes, [&](const MagicBytes& one) {
-    return bytes.size() > one.at && bytes.substr(one.at).starts_with(one.bytes);
-  });
-  if (is_lock_file(bytes, name))
-    message = kLockFile;
-  else if (bytes.starts_with(kCompoundFileMagic))
-    message = compound_file_message(bytes);
-  else if (kind != kMagicBytes.end())
-    message = kind->message;
-  else
-    message = markup_message(bytes);
+  const UnsupportedFile message = unsupported_file_message(bytes, name);
   if (message.cause.empty()) return std::nullopt;
   return Error{Reason::BAD_REQUEST, "file", message.cause, message.remedy};
 }

@@ -351,22 +351,11 @@ std::string_view built_in_format(int id) {
   const auto is_between = [&](int first, int last) { return id >= first && id <= last; };
   if (is_between(0, static_cast<int>(kFirst.size()) - 1)) return kFirst[static_cast<std::size_t>(id)];
   if (is_between(14, 22) || is_between(27, 36) || is_between(45, 47) || is_between(50, 58)) return "yyyy-mm-dd";
-  switch (id) {
-    case 37:
-    case 38:
-    case 41:
-      return "#,##0";
-    case 39:
-    case 40:
-    case 43:
-      return "#,##0.00";
-    case 42:
-      return "$#,##0";
-    case 44:
-      return "$#,##0.00";
-    default:
-      return "General";
-  }
+  if (id == 37 || id == 38 || id == 41) return "#,##0";
+  if (id == 39 || id == 40 || id == 43) return "#,##0.00";
+  if (id == 42) return "$#,##0";
+  if (id == 44) return "$#,##0.00";
+  return "General";
 }
 
 CellValue format_cell(std::string_view number, const NumberFormat& format, std::optional<std::int32_t> day_zero) {
