@@ -1,5 +1,8 @@
 #include "node/registers/mapping/columns.h"
 
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_replace.h>
+
 #include <algorithm>
 #include <set>
 
@@ -62,10 +65,8 @@ bool can_be_column(const google::protobuf::FieldDescriptor& field, std::uint32_t
 }
 
 std::string column_key(std::string_view name) {
-  std::string key(trimmed(name));
-  std::ranges::transform(key, key.begin(), [](char c) {
-    return c == ' ' || c == '-' ? '_' : c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
+  const std::string key =
+      absl::StrReplaceAll(absl::AsciiStrToLower(std::string(trimmed(name))), {{" ", "_"}, {"-", "_"}});
   return key == "event" ? std::string(kAction) : key;
 }
 
@@ -101,9 +102,9 @@ std::vector<std::string> column_labels(const std::vector<std::string>& names) {
     std::string letters;
     for (std::size_t rest = at + 1; rest > 0; rest = (rest - 1) / kLetters)
       letters.insert(0, 1, static_cast<char>('A' + (rest - 1) % kLetters));
-    std::string label = names[at].empty() ? "column " + letters : names[at];
-    for (int count = 2; !taken.insert(label).second; ++count)
-      label = (names[at].empty() ? "column " + letters : names[at]) + " (" + std::to_string(count) + ")";
+    const std::string name = names[at].empty() ? "column " + letters : names[at];
+    std::string label = name;
+    for (int count = 2; !taken.insert(label).second; ++count) label = name + " (" + std::to_string(count) + ")";
     labels.push_back(std::move(label));
   }
   return labels;

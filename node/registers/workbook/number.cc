@@ -1,5 +1,9 @@
 #include "node/registers/workbook/number.h"
 
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_replace.h>
+
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -80,8 +84,7 @@ std::string format_serial_date(double days, std::optional<std::int32_t> day_zero
 /// Formats a fraction of a day as a time, such as "10:30".
 std::string format_time_of_day(double days) {
   const int minutes = static_cast<int>(std::lround(days * 24 * 60)) % (24 * 60);
-  const auto two = [](int number) { return std::string(number < 10 ? "0" : "") + std::to_string(number); };
-  return two(minutes / 60) + ":" + two(minutes % 60);
+  return absl::StrCat(absl::Dec(minutes / 60, absl::kZeroPad2), ":", absl::Dec(minutes % 60, absl::kZeroPad2));
 }
 
 /// Replaces each run of Unicode white space with one ASCII space.
@@ -100,11 +103,9 @@ std::string collapse_spaces(std::string_view text) {
 }
 
 /// Removes the dashes and brackets with which a format marks a negative number or a zero.
-std::string without_sign_marks(std::string literal) {
-  for (const std::string_view mark : {"-", "(", ")", "\u2212", "\u2013", "\u2014"})
-    for (std::size_t at = literal.find(mark); at != std::string::npos; at = literal.find(mark, at))
-      literal.erase(at, mark.size());
-  return literal;
+std::string without_sign_marks(const std::string& literal) {
+  return absl::StrReplaceAll(literal,
+                             {{"-", ""}, {"(", ""}, {")", ""}, {"\u2212", ""}, {"\u2013", ""}, {"\u2014", ""}});
 }
 
 /// Returns true if the literal has a dollar sign, and no capitals that could name the currency, as in "US$".
@@ -285,9 +286,8 @@ std::string without_scale_word(std::string_view literal) {
        "mrd", "tsd",  "th",   "thousand", "thousands", "million", "millions", "billion", "billions",
        "000", "'000", ",000", ".000",     "тыс",       "млн",     "млрд",     "千",      "百万"});
   const std::string suffix = unit_before(literal);
-  const auto is_same = [](char a, char b) { return (a >= 'A' && a <= 'Z' ? a | 0x20 : a) == b; };
   for (const std::string_view word : kScaleWords) {
-    if (!std::ranges::equal(suffix.substr(0, word.size()), word, is_same)) continue;
+    if (absl::AsciiStrToLower(suffix.substr(0, word.size())) != word) continue;
     const std::string_view rest = std::string_view(suffix).substr(word.size());
     const bool word_continues = !rest.empty() && (rest.front() | 0x20) >= 'a' && (rest.front() | 0x20) <= 'z';
     if (!word_continues) return std::string(rest.substr(rest.starts_with('.') ? 1 : 0));
