@@ -35,20 +35,14 @@ void read_line_metadata(ImportLine& line) {
     line.fault = Error{Reason::BAD_REQUEST, "action", "the row does not name an event",
                        line.fields.contains("event") ? R"(In JSON, the key is "action", not "event".)"
                                                      : "Add an event name, such as \"cert.ship\"."};
-    return;
-  }
-  if (!line.expect.empty() && line.expect != "accepted" && line.expect != "refused") {
+  } else if (!line.expect.empty() && line.expect != "accepted" && line.expect != "refused") {
     line.fault = Error{Reason::BAD_REQUEST, "expect", "\"" + line.expect + "\" is not a valid value",
                        "Use \"accepted\" or \"refused\"."};
-    return;
-  }
-  if (const std::string time = text_at(line.fields, "t"); !time.empty()) {
-    const auto parsed = parse_time(time);
-    if (!parsed) {
+  } else if (const std::string time = text_at(line.fields, "t"); !time.empty()) {
+    if (const auto parsed = parse_time(time))
+      line.time = *parsed;
+    else
       line.fault = Error{parsed.error().reason, "t", parsed.error().message};
-      return;
-    }
-    line.time = *parsed;
   }
 }
 

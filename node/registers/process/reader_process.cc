@@ -36,17 +36,6 @@ constexpr std::size_t kReadAtOnceBytes = 64 * 1024;
 
 // ------------------------------------------------------------------ parent process
 
-/// Starts the child process with `input` and `output` as its standard input and output.
-std::expected<pid_t, std::error_code> start_reader(const ReaderLimits& limits, int input, int output) {
-  // Standard error is discarded: a library's messages may quote the names of an office's customers, which must not be
-  // logged.
-  return start_child_process({.program = limits.program,
-                              .arguments = {"kimberlite", std::string(kReaderArgument),
-                                            std::to_string(limits.memory_mb), std::to_string(limits.time.count())},
-                              .input = input,
-                              .output = output});
-}
-
 enum class ReadOutcome { kComplete, kTooLong, kTimedOut };
 
 /// Reads into `response` until the child closes its output, the deadline passes or the size limit is exceeded.
@@ -116,7 +105,14 @@ Result<std::string> run_reader_process(std::string_view request, const ReaderLim
     return spawn_failed();
   const auto [output, readers_end] = pipe;
   const absl::Cleanup close_output = [output] { ::close(output); };
-  const auto reader = start_reader(limits, input, readers_end);
+  // Standard error is discarded: a library's messages may quote the names of an office's customers, which must not be
+  // logged.
+  const auto reader =
+      start_child_process({.program = limits.program,
+                           .arguments = {"kimberlite", std::string(kReaderArgument), std::to_string(limits.memory_mb),
+                                         std::to_string(limits.time.count())},
+                           .input = input,
+                           .output = readers_end});
   ::close(readers_end);
   if (!reader) return spawn_failed();
 

@@ -213,9 +213,8 @@ Result<ReadingOptions> options_of(const json::object& request, std::string_view 
   if (const auto* stored = request.if_contains("layouts"); stored != nullptr && stored->is_array())
     options.saved = stored_layouts(stored->get_array());
   if (const auto* known = request.if_contains("map"); known != nullptr && known->is_object()) {
-    auto map = register_map_from_json(known->get_object());
-    TRY(map);
-    options.saved = [map = *std::move(map)](const std::string& /*layout*/) { return SavedMaps{map, {}}; };
+    TRY_ASSIGN(const RegisterMap map, register_map_from_json(known->get_object()));
+    options.saved = [map](const std::string& /*layout*/) { return SavedMaps{map, {}}; };
   }
   return options;
 }

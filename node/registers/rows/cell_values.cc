@@ -126,9 +126,8 @@ Result<json::value> value_of_cell(const FieldDescriptor* field, std::string_view
                 "Complete the cell, or leave it empty.");
   json::array list;
   for (const auto entry : entries) {
-    auto value = entry_from_text(*field, entry);
-    if (!value) return value;
-    list.push_back(std::move(*value));
+    TRY_ASSIGN(auto value, entry_from_text(*field, entry));
+    list.push_back(std::move(value));
   }
   return list;
 }

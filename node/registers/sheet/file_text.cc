@@ -68,12 +68,11 @@ Result<std::string> text_of_file(std::string_view bytes, const std::string& enco
   std::string from = encoding;
   if (from.empty() && (bytes.starts_with(kUtf16LittleMark) || bytes.starts_with(kUtf16BigMark))) from = "UTF-16";
   if (from.empty() && is_unmarked_utf16(bytes)) from = bytes[0] == '\0' ? "UTF-16BE" : "UTF-16LE";
-  Result<std::string> text = from.empty() ? std::string(bytes) : convert(bytes, from);
-  if (!text) return text;
-  *text = std::string(without_byte_order_mark(*text));
+  TRY_ASSIGN(std::string text, from.empty() ? std::string(bytes) : convert(bytes, from));
+  text = std::string(without_byte_order_mark(text));
   // Old Macintosh programs end lines with a single CR. A line break inside a cell may still be LF.
-  for (std::size_t at = text->find('\r'); at != std::string::npos; at = text->find('\r', at + 1))
-    if (!std::string_view(*text).substr(at).starts_with("\r\n")) (*text)[at] = '\n';
+  for (std::size_t at = text.find('\r'); at != std::string::npos; at = text.find('\r', at + 1))
+    if (!std::string_view(text).substr(at).starts_with("\r\n")) text[at] = '\n';
   return text;
 }
 

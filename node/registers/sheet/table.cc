@@ -139,8 +139,8 @@ Result<Table> table_of_text(std::string_view text) {
   // the quoting error in that case.
   if (fault && (!header || (!header->has_event_column && header->filled < 2))) return std::unexpected(*fault);
   TRY_ASSIGN(auto rows, parse_csv(text, separator));
-  auto table = table_of(std::move(rows), header.value_or(Header()));
-  if (table) table->separator = separator;
+  TRY_ASSIGN(Table table, table_of(std::move(rows), header.value_or(Header())));
+  table.separator = separator;
   return table;
 }
 
@@ -199,19 +199,18 @@ Result<Table> table_of_workbook(std::string_view bytes, const std::string& wante
                                   "Choose one of \"" + absl::StrJoin(visible, "\", \"") + "\"."));
   }
   const std::string text = text_in_one_column(*chosen);
-  auto table = text.empty() ? table_of(std::move(chosen->rows), header) : table_of_text(text);
-  if (!table) return table;
-  if (text.empty()) TRY(make_rectangular(*table));
+  TRY_ASSIGN(Table table, text.empty() ? table_of(std::move(chosen->rows), header) : table_of_text(text));
+  if (text.empty()) TRY(make_rectangular(table));
   std::erase_if(others, [&](const OtherSheet& other) { return other.name == chosen->name; });
   // Beside certificates or events, a sheet of figures is a summary. Beside statistics, it may be another period.
   for (OtherSheet& other : others)
     other.has_table = other.has_table ||
                       (!header.has_event_column && !header.above_certificates && with_headings.contains(other.name));
-  table->sheet = chosen->name;
-  table->sheets = std::move(visible);
-  table->other_sheets = std::move(others);
-  table->other_dollars = std::move(chosen->other_dollars);
-  table->comments = std::move(chosen->comments);
+  table.sheet = chosen->name;
+  table.sheets = std::move(visible);
+  table.other_sheets = std::move(others);
+  table.other_dollars = std::move(chosen->other_dollars);
+  table.comments = std::move(chosen->comments);
   return table;
 }
 
@@ -234,9 +233,9 @@ Result<Table> table_of_bytes(std::string_view bytes, std::string_view name) {
   constexpr std::array kEncodings{"windows-1252", "windows-1251", "windows-1256", "gb18030"};
   TRY_ASSIGN(const auto text, text_of_file(bytes, {}, name));
   auto best = table_of_text(text);
+  if (is_utf8(text)) return best;
   std::size_t most = 0;
   for (const char* encoding : kEncodings) {
-    if (is_utf8(text)) break;
     const auto converted = text_of_file(bytes, encoding, name);
     auto table = converted ? table_of_text(*converted) : std::unexpected(converted.error());
     const std::size_t words = table ? words_in(*table) : 0;
@@ -257,8 +256,8 @@ Result<Table> read_table(std::string_view bytes, const TableSource& source) {
   if (auto fault = unsupported_file_error(bytes, source.name)) return std::unexpected(*std::move(fault));
   if (source.encoding.empty() && is_archive(bytes)) return table_of_workbook(bytes, source.sheet);
   if (source.encoding.empty()) return table_of_bytes(bytes, source.name);
-  const auto text = text_of_file(bytes, source.encoding, source.name);
-  return text ? table_of_text(*text) : std::unexpected(text.error());
+  TRY_ASSIGN(const auto text, text_of_file(bytes, source.encoding, source.name));
+  return table_of_text(text);
 }
 
 }  // namespace kimberlite::registers

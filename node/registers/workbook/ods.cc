@@ -81,7 +81,7 @@ class OdsContent : public PartReader {
     if (element.depth == 2) in_styles_ = element.name != "body";
     if (in_styles_) {
       const bool enters = styles_.on_open(element, attributes);
-      check_styles();
+      if (styles_.fault()) check(std::unexpected(*styles_.fault()));
       return enters;
     }
     if (element.is("body", "spreadsheet")) {
@@ -148,10 +148,6 @@ class OdsContent : public PartReader {
     std::size_t end{};
     std::string style;
   };
-
-  void check_styles() {
-    if (styles_.fault()) check(std::unexpected(*styles_.fault()));
-  }
 
   void open_sheet(const PartAttributes& attributes) {
     if (sheets_.size() == kSheetsMax) check(workbook_exceeds(kSheetsMax, "sheets"));
