@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "kimberlite/v1/event.pb.h"
 #include "node/registers/prepared_sheet.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/event_sheet.h"
@@ -15,7 +14,6 @@
 #include "node/registers/stock/write_off_map.h"
 #include "node/registers/stock/write_off_rows.h"
 #include "node/registers/workbook.h"
-#include "proto/base/civil_time.h"
 #include "proto/base/json_object.h"
 #include "proto/base/text_normalization.h"
 #include "proto/base/utf8.h"

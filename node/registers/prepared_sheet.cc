@@ -5,7 +5,6 @@
 
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/compound_headings.h"
-#include "node/registers/mapping/headings.h"
 #include "node/registers/mapping/map_proposal.h"
 #include "node/registers/mapping/unread_columns.h"
 #include "node/registers/rows/cell_values.h"

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <string>
-#include <utility>
 
 #include "node/registers/workbook/archive.h"
 #include "node/registers/workbook/ods.h"

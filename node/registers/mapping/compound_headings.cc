@@ -2,7 +2,6 @@
 
 #include <absl/strings/str_cat.h>
 #include <utility>
-#include <vector>
 
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/headings.h"

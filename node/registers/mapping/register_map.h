@@ -3,7 +3,6 @@
 // the browser. Thread-safe: plain values.
 #pragma once
 
-#include <array>
 #include <boost/json.hpp>
 #include <cstdint>
 #include <map>

@@ -3,8 +3,6 @@
 // other columns, or only numbers the rows. Thread-safe: pure.
 #pragma once
 
-#include <string_view>
-
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/reading.h"
 #include "node/registers/sheet/table.h"

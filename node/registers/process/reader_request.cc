@@ -6,7 +6,6 @@
 #include <set>
 #include <utility>
 
-#include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/registers/assigned_ids.h"
 #include "node/registers/failed_rows.h"
@@ -19,7 +18,6 @@
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
 #include "proto/text/error_json.h"
-#include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::registers {

@@ -1,8 +1,6 @@
 // Completes certificate numbers that lack their prefix or their leading zeros. Thread-safe: pure.
 #pragma once
 
-#include <string>
-
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/reading.h"
 #include "node/registers/reading_options.h"

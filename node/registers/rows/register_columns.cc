@@ -1,7 +1,6 @@
 #include "node/registers/rows/register_columns.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"

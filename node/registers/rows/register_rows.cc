@@ -2,9 +2,7 @@
 
 #include <algorithm>
 #include <map>
-#include <memory>
 #include <optional>
-#include <set>
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"

@@ -8,7 +8,6 @@
 #include "node/registers/rows/register_columns.h"
 #include "node/registers/rows/short_dates.h"
 #include "node/registers/sheet/row_content.h"
-#include "proto/text/message_json.h"
 
 namespace kimberlite::registers {
 

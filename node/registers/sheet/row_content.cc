@@ -1,7 +1,6 @@
 #include "node/registers/sheet/row_content.h"
 
 #include <algorithm>
-#include <vector>
 
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"

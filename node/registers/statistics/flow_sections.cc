@@ -1,6 +1,5 @@
 #include "node/registers/statistics/flow_sections.h"
 
-#include <algorithm>
 #include <iterator>
 #include <map>
 #include <set>

@@ -2,7 +2,6 @@
 
 #include <absl/strings/str_cat.h>
 
-#include <algorithm>
 #include <limits>
 
 #include "kimberlite/v1/reports.pb.h"

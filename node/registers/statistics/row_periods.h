@@ -1,7 +1,6 @@
 // Reads the period of each row in a table of statistics. Not thread-safe.
 #pragma once
 
-#include <cstddef>
 #include <string>
 #include <string_view>
 

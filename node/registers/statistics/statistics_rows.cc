@@ -6,11 +6,9 @@
 #include <memory>
 #include <optional>
 #include <ranges>
-#include <tuple>
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
-#include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/reports.pb.h"
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"

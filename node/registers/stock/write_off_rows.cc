@@ -1,6 +1,5 @@
 #include "node/registers/stock/write_off_rows.h"
 
-#include <algorithm>
 #include <cstddef>
 #include <memory>
 #include <optional>
@@ -8,7 +7,6 @@
 #include <string_view>
 #include <utility>
 
-#include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/stock.pb.h"
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
@@ -28,7 +26,6 @@
 #include "node/registers/stock/write_off_map.h"
 #include "proto/base/utf8.h"
 #include "proto/messages/schema.h"
-#include "proto/text/message_json.h"
 
 namespace kimberlite::registers {
 namespace {

@@ -2,7 +2,6 @@
 // rows are hidden. Not thread-safe.
 #pragma once
 
-#include <cstddef>
 #include <functional>
 #include <map>
 #include <optional>
