@@ -34,6 +34,7 @@ class Outcome:
         self.named = {rows[one["line"] - FIRST_LINE]: one for one in report["differing"]}
         self.missing = {one["id"] for one in report.get("missing") or []}
         self.stated = collections.Counter(filter(None, (stated_by(book, row) for row in rows)))
+        self.entered_rows = sum(row.entered is not None and row.entered == stated_by(book, row) for row in rows)
         counted = collections.Counter(after.values())
         self.only_in_workbook, self.only_on_ledger = self.stated - counted, counted - self.stated
 
@@ -114,10 +115,11 @@ class Outcome:
         if self.status != (EXIT_CODE_OF_DIFFERENCES if self.named else 0):
             yield "the exit code does not fit", f"{self.status} with {len(self.named)} named rows"
         if comparison := self.report.get("comparison"):
-            old = self.stated & collections.Counter(self.before.values())
-            unchanged = old.total() - (self.named_contents() - self.only_in_workbook).total()
-            if comparison["unchanged"] != unchanged:
-                yield "the count of unchanged rows is wrong", f"{comparison} instead of {unchanged}"
+            # A new write-off that equals the entry of an edited row may pass for either new or unchanged.
+            equal_rows = (self.stated & collections.Counter(self.before.values())).total()
+            old_rows = comparison["unchanged"] + (self.named_contents() - self.only_in_workbook).total()
+            if not self.entered_rows <= old_rows <= equal_rows:
+                yield "the count of unchanged rows is wrong", f"{comparison} with {self.entered_rows} old rows"
             if comparison["changed"] != sum(one.get("class") == "changed" for one in self.named.values()):
                 yield "the count of changed rows is wrong", f"{comparison} with {self.report['differing']}"
             if comparison["missing"] is None or bool(comparison["missing"]) != bool(self.missing):
