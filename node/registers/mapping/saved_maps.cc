@@ -21,6 +21,8 @@ std::vector<std::string> sorted_headings(std::vector<std::string> labels) {
 
 std::optional<std::string> earlier_answer(const Question& question, const RegisterMap& other,
                                           const SheetReading& reading) {
+  // Most layouts have a default basis that nobody chose.
+  if (question.part == "default" && question.name == "basis") return std::nullopt;
   if (question.part != "columns") {
     const std::string answer(answer_to(question, other));
     const bool is_valid =

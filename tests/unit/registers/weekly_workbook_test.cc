@@ -201,6 +201,15 @@ TEST_F(WeeklyWorkbook, AHubIsAskedForTheBasis) {
   EXPECT_EQ(office_.file().lines.at(0).event->certificate_issue().basis(), v1::BASIS_REEXPORT);
 }
 
+TEST_F(WeeklyWorkbook, TheDefaultBasisOfAnotherLayoutIsNoSuggestion) {
+  office_.read("KPC No.,Destination,Carats,Value,HS code,Origin\nBW-0000001,IN,1,5,710231,Botswana");
+  office_.read("KPC No.,Destination,Carats,Value,Parcels,HS code,Origin\nBW-0000002,IN,1,5,1,710231,Angola");
+  const auto& questions = office_.file().reading->questions;
+  ASSERT_EQ(questions.size(), 1);
+  EXPECT_EQ(questions.front().name, "basis");
+  EXPECT_EQ(questions.front().suggested, std::nullopt);
+}
+
 TEST_F(WeeklyWorkbook, ASkippedRowNamesItsCertificateUnlessAnotherRowDoes) {
   const std::string sheet = workbook_of(kArrivals +
                                         "VOID AO-0000001,2026-12-01,1\n^AO-0000002,2026-12-01,2\nAO-0000003,,\n"
