@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures the import of a register that has grown since its last import, or of the largest permitted file.
 
-Each measurement has its own network, with one node and a wall clock. The exit code is 1 if an import fails, or if the
+Each measurement has its own network, of local nodes and with a wall clock. The exit code is 1 if an import fails, or if the
 second import of a register takes over a fifth of the first one's time.
 """
 
@@ -51,15 +51,18 @@ class Cost:
 
 
 class Network:
-    def __init__(self, stack, programs, values):
+    def __init__(self, stack, programs, nodes, values):
         self.kimberlite, daemon = programs
         self.folder = pathlib.Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self.home, self.file = self.folder / "net", self.folder / "register.csv"
-        options = ["--nodes", "1", "--unconnected"] + ["--confidential"] * (values == "confidential")
+        options = ["--nodes", str(nodes), "--unconnected"] + ["--confidential"] * (values == "confidential")
         subprocess.run([self.kimberlite, "network", "create", "--out", self.home, *options], **self.log(), check=True)
-        self.node = subprocess.Popen([daemon, "run", "--config", self.home / "nodes/BW/kimberlited.toml"], **self.log())
-        stack.callback(self.node.wait)
-        stack.callback(self.node.terminate)
+        for settings in self.home.glob("nodes/*/kimberlited.toml"):
+            node = subprocess.Popen([daemon, "run", "--config", settings], **self.log())
+            stack.callback(node.wait)
+            stack.callback(node.terminate)
+            if settings.parent.name == "BW":
+                self.node = node
         self.wait_for_tables()
 
     def log(self):
@@ -117,7 +120,7 @@ def print_headings(*headings):
 @contextlib.contextmanager
 def network_for(arguments, kind, values):
     with contextlib.ExitStack() as stack:
-        network = Network(stack, arguments.programs, values)
+        network = Network(stack, arguments.programs, arguments.nodes, values)
         network.measure(kind, 1, {}, "--check")  # The first import of a layout only shows its columns.
         yield network
 
@@ -157,6 +160,7 @@ def parse_arguments():
     common = argparse.ArgumentParser(add_help=False)
     programs = [BUILD / "cli/kimberlite", BUILD / "node/kimberlited"]
     common.add_argument("--programs", nargs=2, metavar=("CLIENT", "DAEMON"), default=programs)
+    common.add_argument("--nodes", type=int, default=4)
     values = ["plaintext", "confidential"]
     common.add_argument("--values", nargs="+", choices=values, default=values)
     parser = argparse.ArgumentParser(description=__doc__)
