@@ -124,7 +124,7 @@ ExitCode save_failed(const Context& context, const ImportArguments& arguments, c
     return ExitCode::kOk;
   }
   if (failed.empty()) {
-    context.err << "No lines failed, so " << arguments.failed << " was not written.\n";
+    context.err << "No lines failed with an error to correct, so " << arguments.failed << " was not written.\n";
     return ExitCode::kOk;
   }
   const auto genesis = load_home_genesis(context.options);

@@ -62,7 +62,8 @@ void ComparisonReport::print_missing(std::ostream& out) const {
   table.print(out);
   if (missing_->size() > kMissingEntriesShown)
     out << "and " << format_count(missing_->size() - kMissingEntriesShown) << " more (use --json to list all)\n";
-  out << "An entry from another file or a form needs nothing. Remove a wrong one with `kimberlite correct`.\n";
+  out << "An entry from another file or a form needs nothing. Void a wrong one, or remove it with `kimberlite "
+         "correct`.\n";
 }
 
 }  // namespace kimberlite::cli

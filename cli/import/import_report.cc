@@ -201,7 +201,8 @@ void ImportReport::add_withdrawn(LineResult result, const prepare::EventWarning&
   if (accepts) return;
   result.outcome = LineOutcome::kStopped;
   result.expected = "accepted";
-  result.message = Explanation(warning.text, "To accept the difference, add --despite withdrawn.");
+  result.message = warning.text + " To accept the difference, add --despite withdrawn.";
+  uncount(result.line);
   ++lines;
   ++stopped;
   differing.push_back(std::move(result));
@@ -216,10 +217,18 @@ void ImportReport::print_differences(std::ostream& out) const {
   comparison.print_missing(out);
 }
 
+void ImportReport::uncount(std::uint64_t line) {
+  const auto count = line < accepted_as.size() ? std::exchange(accepted_as[line], nullptr) : nullptr;
+  if (count == nullptr) return;
+  --lines;
+  --accepted;
+  --(this->*count);
+  if (count != &ImportReport::new_rows) --accepted_before;
+}
+
 void ImportReport::add(LineResult result) {
   if (result.row_class) comparison.add(result.line, *result.row_class);
-  // The row counts with its certificate.
-  if (result.follows && !result.differs) return advice.add(result);
+  if (result.follows) uncount(result.line);
   if (confidential && result.is_price_unchecked && result.outcome == LineOutcome::kAccepted)
     ++confidential->unchecked_prices;
   resumed += result.resumed ? 1 : 0;
@@ -230,6 +239,11 @@ void ImportReport::add(LineResult result) {
   ++lines;
   if (const auto count = kOutcomeKinds.at(static_cast<std::size_t>(result.outcome)).count) ++(this->*count);
   if (result.outcome == LineOutcome::kAccepted && !is_known) ++new_rows;
+  if (result.outcome == LineOutcome::kAccepted && !result.differs) {
+    if (accepted_as.size() <= result.line) accepted_as.resize(result.line + 1);
+    const auto known_as = result.resumed ? &ImportReport::resumed : &ImportReport::on_ledger;
+    accepted_as[result.line] = is_known ? known_as : &ImportReport::new_rows;
+  }
   if (result.outcome == LineOutcome::kNotUnderstood) ++not_understood[result.action];
   if (result.outcome == LineOutcome::kNoKey) ++without_key[result.party];
   const bool unsent = result.outcome == LineOutcome::kNotUnderstood || result.outcome == LineOutcome::kNoKey;

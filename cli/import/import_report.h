@@ -148,6 +148,11 @@ struct ImportReport {
   [[nodiscard]] ExitCode exit_code() const;
   [[nodiscard]] boost::json::object to_json() const;
   void print(std::ostream& out) const;
+
+  /// By line: `new_rows`, `on_ledger` or `resumed` if it counts an accepted row there, and otherwise null.
+  std::vector<std::uint64_t ImportReport::*> accepted_as = {};
+  /// Takes back the count of an accepted row, because its shipment decides the outcome.
+  void uncount(std::uint64_t line);
 };
 
 }  // namespace kimberlite::cli

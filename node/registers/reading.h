@@ -47,8 +47,8 @@ enum class SheetKind {
 struct SkippedRow {
   std::uint64_t line{};
   std::string_view why;
-  /// The row's certificate number, unless another row has the same event for that certificate. For a cancelled or
-  /// hidden write-off, assign_ids() sets the id that the row would have. Empty if there is neither.
+  /// The row's certificate number, unless another row has the same event for that certificate. For a cancelled, hidden
+  /// or nil write-off, assign_ids() sets the id that the row would have. Empty if there is neither.
   std::string entry = {};
 };
 
@@ -81,7 +81,7 @@ struct SheetReading {
   std::vector<std::string> examples;  ///< a sample cell for each column of `map`
   std::vector<Question> questions;
   std::vector<SkippedRow> skipped;
-  /// The cancelled and hidden write-offs, until assign_ids() has put their ids into `skipped`.
+  /// The cancelled, hidden and nil write-offs, until assign_ids() has put their ids into `skipped`.
   std::vector<ImportLine> withdrawn;
   /// By line: the label and the text of each ignored cell that has a word such as "detained".
   std::multimap<std::uint64_t, std::pair<std::string, std::string>> alarming_remarks;

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -40,6 +41,14 @@ inline std::string make_row_id(std::string_view party, std::int32_t day, std::st
 
 inline bool is_row_id(std::string_view id) {
   return id.size() >= kBareRowId.size() && id.find("-S") == kBareRowId.find("-S");
+}
+
+/// Returns the id's date in days since 1970-01-01, or nullopt if it is not the id of a row.
+inline std::optional<std::int32_t> day_of_row_id(const std::string& id) {
+  if (!is_row_id(id)) return std::nullopt;
+  const std::size_t year = kBareRowId.find('-') + 1;
+  const auto day = parse_date(id.substr(year, 4) + "-" + id.substr(year + 4, 2) + "-" + id.substr(year + 6, 2));
+  return day ? std::optional(*day) : std::nullopt;
 }
 
 /// Returns the part that stands for the reference, or "" if there is none.

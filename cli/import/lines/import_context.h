@@ -4,6 +4,7 @@
 #include <boost/json/object.hpp>
 #include <chrono>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -79,6 +80,7 @@ struct ImportContext {
   Signers signers{wallet, genesis, &ledger};
   std::optional<ConfidentialImport> confidential = {};
   ImportReport report = {};
+  std::set<std::string> restated = {};  ///< as in prepare::FileComparison
 
   [[nodiscard]] bool is_replay() const { return genesis.genesis->clock() == v1::CLOCK_REPLAY; }
   /// Estimates the ledger's time. On a replay network it does not advance between lines, so envelopes are

@@ -39,22 +39,23 @@ prepare::ListedEvent listed_event(const ActiveLine& active) {
 }
 
 std::map<std::string, prepare::FileRows> rows_by_party(const ImportFile& file, const ImportOptions& options) {
+  // A row without an event may not tell whose it is.
+  prepare::FileRows unstated;
+  for (const registers::ImportLine& line : file.lines)
+    if (!line.event || line.fault) unstated.names.push_back(text_at(line.fields, "number"));
+  for (std::size_t index = 0; file.reading && index < file.reading->skipped.size(); ++index)
+    unstated.add_skipped(file.reading->skipped[index].why, file.reading->skipped[index].entry);
   std::map<std::string, prepare::FileRows> parties;
   for (std::size_t index = 0; index < file.lines.size(); ++index) {
     const registers::ImportLine& line = file.lines[index];
+    if (!line.event || line.fault || line.follows) continue;
     // A test file lists many parties' events once. Only its write-offs could be on the ledger under another id.
-    if (line.follows || (file.has_expectations && !line.action.ends_with("write_off"))) continue;
-    prepare::FileRows& own = parties[options.party_of(line)];
+    if (file.has_expectations && !line.action.ends_with("write_off")) continue;
+    prepare::FileRows& own = parties.try_emplace(options.party_of(line), unstated).first->second;
     v1::CertificateRecordPrinted printed;
     if (line.printed && line.printed->event) line.printed->event->other().UnpackTo(&printed);
-    if (line.event && !line.fault)
-      own.rows.push_back({index, line.event.get(), printed.importer_trader()});
-    else
-      own.names.push_back(text_at(line.fields, "number"));
+    own.rows.push_back({index, line.event.get(), printed.importer_trader()});
   }
-  for (auto& [party, own] : parties)
-    for (std::size_t index = 0; file.reading && index < file.reading->skipped.size(); ++index)
-      if (const std::string& entry = file.reading->skipped[index].entry; !entry.empty()) own.names.push_back(entry);
   return parties;
 }
 
@@ -90,6 +91,7 @@ Result<void> LinePlanner::compare_file() {
     };
     TRY_ASSIGN(auto comparison, context_.ledger.read_view(party, context_.now(), false, compare));
     matches_.merge(comparison.matches);
+    context_.restated.merge(comparison.restated);
     context_.report.comparison.add_missing(comparison.missing);
   }
   return {};

@@ -153,7 +153,7 @@ Result<void> ResultCollector::report_withdrawn_rows(const registers::SheetReadin
   const ImportOptions& options = context_.options;
   std::vector<const registers::SkippedRow*> rows;
   for (const registers::SkippedRow& row : reading.skipped)
-    if (!row.entry.empty() && options.selects(row.line)) rows.push_back(&row);
+    if (!row.entry.empty() && options.selects(row.line) && !context_.restated.contains(row.entry)) rows.push_back(&row);
   for (std::size_t index = 0; index < rows.size(); ++index) {
     const registers::SkippedRow& row = *rows[index];
     const std::string party = signer_of_skipped_row(context_, reading, row);

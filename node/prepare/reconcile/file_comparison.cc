@@ -15,6 +15,7 @@
 #include "kimberlite/v1/stock.pb.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/transaction.h"
+#include "node/prepare/reconcile/withdrawn_rows.h"
 #include "node/prepare/reconcile/write_off_matching.h"
 #include "node/prepare/rows/references.h"
 #include "proto/base/civil_time.h"
@@ -22,6 +23,8 @@
 
 namespace kimberlite::prepare {
 namespace {
+
+constexpr std::int32_t kMonthDaysMax = 31;
 
 /// Returns what a row has in common with its own entry.
 std::string name_of(const Entry& entry) {
@@ -60,7 +63,8 @@ std::vector<std::string> resemblance_keys(const Entry& one, const Suspicion& sus
     add_if(has_own_day(one) || suspicion.is_only_row, trader + day + reference + one.detail);
     add_if(is_missing, weight + day);
     add_if(is_missing && has_reference, trader + reference);
-    add_if(is_missing, trader + month);
+    add_if(is_missing, trader + day);
+    add_if(is_missing && !has_reference && is_row_id(one.id), trader + month);
   } else if (one.weight_centicarats != 0) {
     add_if(is_telling, weight + day + trader);
     add_if(is_missing, weight + day);
@@ -101,8 +105,9 @@ class EntriesByKey {
 /// Compares the rows of one event with the ledger's entries of that kind.
 class KindComparison {
  public:
-  KindComparison(const LedgerView& ledger, const std::string& party, const std::set<std::string>& other_names)
-      : ledger_(ledger), party_(party), other_names_(other_names) {}
+  KindComparison(const LedgerView& ledger, const std::string& party, const std::set<std::string>& other_names,
+                 const std::set<std::string>& cancelled)
+      : ledger_(ledger), party_(party), other_names_(other_names), cancelled_(cancelled) {}
 
   void add(const FileRows::Row& row, const Entry& entry) {
     if (entry.day != 0) include(entry.day);
@@ -119,6 +124,9 @@ class KindComparison {
       entries_.push_back(std::move(entry));
       return previous_month_start(std::min(first_day_, day_of(ledger_.now)));
     };
+    if (action == kWriteOffAction)
+      for (const std::string& name : other_names_)
+        if (const auto day = day_of_row_id(name)) include(*day);
     if (action == kDeliveryAction) list_deliveries(visit);
     if (action != kDeliveryAction && !list_entries(lookups, party_, action, visit)) {
       if (action == kWriteOffAction)
@@ -126,7 +134,8 @@ class KindComparison {
       return false;
     }
     if (action == kWriteOffAction) {
-      const WriteOffPairs pairs = match_write_offs(ledger_.visible, party_, rows_, other_names_, entries_, result);
+      const WriteOffPairs pairs =
+          match_write_offs(ledger_.visible, party_, rows_, other_names_, cancelled_, entries_, result);
       names_.insert(pairs.ids.begin(), pairs.ids.end());
       is_later_version_ = pairs.is_later_version;
     }
@@ -148,9 +157,13 @@ class KindComparison {
     std::ranges::sort(entries_, {}, [](const Entry& entry) { return std::tie(entry.day, entry.id); });
     EntriesByKey by_key;
     for (const Entry& entry : entries_) {
-      if (entry.is_undone || is_named(entry)) continue;
-      const bool is_missing = is_later_version && (offices_.empty() || offices_.contains(entry.office)) &&
-                              entry.day >= month_start_of(first_day_) && month_start_of(entry.day) <= last_day_;
+      if (entry.is_undone) continue;
+      if (cancelled_.contains(name_of(entry)) && !result.restated.contains(entry.id) &&
+          withdrawn_row_warning(ledger_.visible, {party_, ledger_.now}, {entry.action, "cancelled", entry.id}))
+        by_key.add(entry, resemblance_keys(entry, {is_later_version, entry.action != kWriteOffAction, is_only_row}));
+      if (is_named(entry)) continue;
+      const bool is_missing =
+          is_later_version && (offices_.empty() || offices_.contains(entry.office)) && covers(entry.day);
       if (is_missing && result.missing) result.missing->push_back(entry);
       const Suspicion suspicion{is_later_version, is_missing, is_only_row};
       by_key.add(entry, resemblance_keys(entry, suspicion));
@@ -173,6 +186,13 @@ class KindComparison {
   void include(std::int32_t day) {
     first_day_ = std::min(first_day_, day);
     last_day_ = std::max(last_day_, day);
+  }
+
+  /// The last row of a growing file may have been the only one of its month.
+  [[nodiscard]] bool covers(std::int32_t day) const {
+    const bool is_growing = last_day_ - first_day_ >= kMonthDaysMax;
+    return day >= month_start_of(first_day_) &&
+           (is_growing ? previous_month_start(day) : month_start_of(day)) <= last_day_;
   }
 
   [[nodiscard]] bool is_named(const Entry& entry) const {
@@ -199,6 +219,7 @@ class KindComparison {
   const LedgerView& ledger_;
   const std::string& party_;
   const std::set<std::string>& other_names_;
+  const std::set<std::string>& cancelled_;
   std::vector<const FileRows::Row*> rows_;
   std::vector<Entry> entries_;
   std::set<std::string> names_;      ///< of the entries for which the rows stand
@@ -217,6 +238,12 @@ std::optional<Entry> FileRows::Row::entry() const {
   return stated;
 }
 
+void FileRows::add_skipped(std::string_view why, const std::string& entry) {
+  if (entry.empty()) return;
+  names.push_back(entry);
+  if (why == "cancelled") cancelled.push_back(entry);
+}
+
 FileComparison compare_file(const LedgerView& ledger, const Lookups& lookups, const std::string& party,
                             const FileRows& file) {
   FileComparison result;
@@ -224,11 +251,13 @@ FileComparison compare_file(const LedgerView& ledger, const Lookups& lookups, co
   if (!ledger::Transaction(ledger.visible).find<v1::ParticipantRecord>(party)) return result;
   std::set<std::string> other_names;
   for (const std::string& name : file.names) other_names.insert({name, number_key(name)});
+  std::set<std::string> cancelled;
+  for (const std::string& name : file.cancelled) cancelled.insert({name, number_key(name)});
   std::map<std::string, KindComparison> kinds;
   for (const FileRows::Row& row : file.rows) {
     if (v1::CorrectWriteOff undo; row.event->other().UnpackTo(&undo)) other_names.insert(undo.id());
     if (auto entry = row.entry())
-      kinds.try_emplace(entry->action, ledger, party, other_names).first->second.add(row, *entry);
+      kinds.try_emplace(entry->action, ledger, party, other_names, cancelled).first->second.add(row, *entry);
   }
   std::vector<KindComparison*> listed;
   for (auto& [action, kind] : kinds)

@@ -53,12 +53,12 @@ std::optional<EventWarning> cancelled_export_warning(const StateReader& state, c
 }
 
 EventWarning still_counts(const std::string& id, std::int64_t centicarats, std::string_view remedy,
-                          const std::string& advice) {
+                          const std::string& advice, std::string_view what = "your entry") {
   const std::string carats = format_hundredths(centicarats);
   return {kWithdrawn,
           {{"number", id}, {"carats", carats}, {"remedy", remedy}},
-          absl::StrCat("The row no longer states your entry ", id, ", but the ledger still counts its ", carats,
-                       " ct. Restore the row. If the ledger is wrong, ", advice, ".")};
+          absl::StrCat("The row no longer states ", std::string(what), " ", id, ", but the ledger still counts its ",
+                       carats, " ct. Restore the row. If the ledger is wrong, ", advice, ".")};
 }
 
 /// Returns the correction that removes the signer's entry of this kind, or nullopt if the certificate has none.
@@ -79,6 +79,14 @@ std::optional<std::string_view> removal_of_entry(const v1::CertificateRecord& ce
 
 }  // namespace
 
+std::string advice_to_remove(const StateReader& state, const std::string& id) {
+  const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(id);
+  if (certificate && facts::is_in_phase(*certificate, {facts::kUnshipped}))
+    return "run `kimberlite void " + id + " --cause REASON`";
+  const std::string command = facts::is_in_force(state, RulesFeature::kCorrections) ? "correct" : "show";
+  return "`kimberlite " + command + " " + id + "` lists what you can do";
+}
+
 std::optional<EventWarning> withdrawn_row_warning(const StateReader& state, const SigningParty& signer,
                                                   const UnstatedRow& row) {
   const bool is_blank = row.why == "number" || row.why == "no_receipt" || row.why == "no_shipment";
@@ -98,9 +106,10 @@ std::optional<EventWarning> withdrawn_row_warning(const StateReader& state, cons
     if (!removal) continue;
     const std::int64_t centicarats =
         action.starts_with("receipt.") ? certificate->received_centicarats() : certificate->weight_centicarats();
-    if (!facts::is_in_force(state, RulesFeature::kCorrections))
-      return still_counts(id, centicarats, "", "`kimberlite show " + id + "` lists what you can do");
-    return still_counts(id, centicarats, *removal, "`kimberlite correct " + id + "` lists what you can do");
+    const bool can_correct =
+        facts::is_in_force(state, RulesFeature::kCorrections) && !facts::is_in_phase(*certificate, {facts::kUnshipped});
+    return still_counts(id, centicarats, can_correct ? *removal : "", advice_to_remove(state, id),
+                        action == "cert.ship" ? "the shipment of" : "your entry");
   }
   return std::nullopt;
 }

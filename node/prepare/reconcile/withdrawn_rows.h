@@ -21,6 +21,9 @@ struct UnstatedRow {
   const std::string& id;    ///< Its certificate's number, or its write-off's id.
 };
 
+/// Returns a clause that says how to remove the entry of the certificate with this id from the ledger.
+std::string advice_to_remove(const StateReader& state, const std::string& id);
+
 /// Returns a warning if the ledger counts the row's entry. For a cancelled export it is "cancelled_valid" or
 /// "cancelled_shipped", and otherwise kWithdrawn. `state` must show only what the signer may read.
 std::optional<EventWarning> withdrawn_row_warning(const StateReader& state, const SigningParty& signer,

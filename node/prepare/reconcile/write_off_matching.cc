@@ -15,10 +15,10 @@
 namespace kimberlite::prepare {
 namespace {
 
-/// This many equal rows with other references mark a later version of a file, if chance can hardly explain them.
+/// This many equal rows with shifted references mark a later version of a file, if chance can hardly explain them.
 constexpr std::ptrdiff_t kUnlikelyPairsMin = 2;
-/// So do this many with shifted references, even if they have round weights and are dated only by month.
-constexpr std::ptrdiff_t kShiftedPairsMin = 4;
+/// So do this many that have either shifted references or weights that are not round.
+constexpr std::ptrdiff_t kWeakPairsMin = 4;
 
 struct ComparedRow : FileRows::Row {
   Entry stated;
@@ -48,7 +48,8 @@ class WriteOffMatcher {
     }
   }
 
-  WriteOffPairs run(const std::vector<ComparedRow>& rows, const std::set<std::string>& other_ids) {
+  WriteOffPairs run(const std::vector<ComparedRow>& rows, const std::set<std::string>& other_ids,
+                    const std::set<std::string>& cancelled) {
     for (const std::string& id : other_ids) {
       file_references_.emplace(reference_of_row_id(id));
       claim_id(id);
@@ -64,6 +65,7 @@ class WriteOffMatcher {
       // An id that the user chose says that the row is no other entry.
       if (!claim_id(row.stated.id) && is_row_id(row.stated.id)) open.push_back(&row);
     }
+    std::erase_if(open, [&](const ComparedRow* row) { return pair(*row, cancelled_twin(*row, cancelled)); });
     std::erase_if(open, [&](const ComparedRow* row) { return pair(*row, entry_named_by(*row)); });
     std::erase_if(open, [&](const ComparedRow* row) { return pair(*row, equal_entry(*row, standing_, true)); });
     pair_renumbered(open);
@@ -90,6 +92,14 @@ class WriteOffMatcher {
     result_.matches[row.key].same = entry->id;
     has_matches_ = has_matches_ || !entry->is_undone;
     return true;
+  }
+
+  /// If one of two equal rows is cancelled, it does not matter which of their entries was undone.
+  const Entry* cancelled_twin(const ComparedRow& row, const std::set<std::string>& cancelled) {
+    if (!by_id_.contains(row.stated.id)) return nullptr;
+    for (auto [next, last] = standing_.equal_range(content_of(row.stated)); next != last; ++next)
+      if (cancelled.contains(next->second->id) && result_.restated.insert(next->second->id).second) return next->second;
+    return nullptr;
   }
 
   /// A row's reference can be the id of an entry, such as one that was made by hand.
@@ -134,10 +144,11 @@ class WriteOffMatcher {
                        !is_round_weight(entry->weight_centicarats)});
     }
     const auto is_unlikely = [](const Pair& one) {
-      return one.is_telling || (one.is_shifted && has_own_day(*one.entry));
+      return one.is_shifted && (one.is_telling || has_own_day(*one.entry));
     };
+    const auto is_weak = [](const Pair& one) { return one.is_shifted || one.is_telling; };
     pairs_.is_later_version = has_matches_ || std::ranges::count_if(found, is_unlikely) >= kUnlikelyPairsMin ||
-                              std::ranges::count_if(found, &Pair::is_shifted) >= kShiftedPairsMin;
+                              std::ranges::count_if(found, is_weak) >= kWeakPairsMin;
     const bool is_renumbered = pairs_.is_later_version && std::ranges::any_of(found, [](const Pair& one) {
                                  return one.is_shifted && one.is_telling;
                                });
@@ -165,11 +176,12 @@ class WriteOffMatcher {
 
 WriteOffPairs match_write_offs(const StateReader& state, const std::string& party,
                                const std::vector<const FileRows::Row*>& rows, const std::set<std::string>& other_ids,
-                               const std::vector<Entry>& entries, FileComparison& result) {
+                               const std::set<std::string>& cancelled, const std::vector<Entry>& entries,
+                               FileComparison& result) {
   std::vector<ComparedRow> compared;
   compared.reserve(rows.size());
   for (const FileRows::Row* row : rows) compared.push_back({*row, row->entry().value()});
-  return WriteOffMatcher(state, party, entries, result).run(compared, other_ids);
+  return WriteOffMatcher(state, party, entries, result).run(compared, other_ids, cancelled);
 }
 
 }  // namespace kimberlite::prepare

@@ -24,9 +24,10 @@ struct WriteOffPairs {
 };
 
 /// Adds a match to `result` for each row that stands, or may stand, for an entry with another id. `other_ids` are those
-/// of the file's skipped rows.
+/// of the file's skipped rows, and `cancelled` is a part of them.
 WriteOffPairs match_write_offs(const StateReader& state, const std::string& party,
                                const std::vector<const FileRows::Row*>& rows, const std::set<std::string>& other_ids,
-                               const std::vector<Entry>& entries, FileComparison& result);
+                               const std::set<std::string>& cancelled, const std::vector<Entry>& entries,
+                               FileComparison& result);
 
 }  // namespace kimberlite::prepare

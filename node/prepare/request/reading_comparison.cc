@@ -60,15 +60,17 @@ std::string with_comparison(std::string response, const std::string& party, cons
     return response;
   std::deque<v1::Event> events;
   FileRows file = rows_in(reading->at("lines").as_array(), party, events);
+  for (const json::value& skipped : list_in(*reading, "left_out"))
+    file.add_skipped(text_at(skipped.as_object(), "why"), text_at(skipped.as_object(), "entry"));
+  FileComparison comparison = compare_file({state, state, state, ledger_time}, lookups, party, file);
   const std::string action = text_at(*reading, "event");
   for (json::value& value : list_in(*reading, "left_out")) {
     json::object& skipped = value.as_object();
-    if (!skipped.contains("entry")) continue;
-    const std::string& id = file.names.emplace_back(text_at(skipped, "entry"));
+    const std::string id = text_at(skipped, "entry");
+    if (id.empty() || comparison.restated.contains(id)) continue;
     if (auto warning = withdrawn_row_warning(state, {party, ledger_time}, {action, text_at(skipped, "why"), id}))
       skipped["still_counts"] = warnings_to_json({*std::move(warning)}).at(0);
   }
-  FileComparison comparison = compare_file({state, state, state, ledger_time}, lookups, party, file);
   for (const FileRows::Row& row : file.rows)
     reading->at("lines").at(row.key).as_object()["match"] = match_to_json(comparison.matches[row.key], row);
   (*reading)["missing_entries"] = missing_to_json(comparison.missing);

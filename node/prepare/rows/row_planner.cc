@@ -12,6 +12,7 @@
 #include "node/facts/rules_view.h"
 #include "node/ledger/transaction.h"
 #include "node/prepare/completion.h"
+#include "node/prepare/reconcile/withdrawn_rows.h"
 #include "node/prepare/rows/acknowledged_rows.h"
 #include "node/prepare/rows/late_rows.h"
 #include "node/prepare/rows/references.h"
@@ -65,10 +66,9 @@ RowPlan plan_for_changed(const EarlierEvent& earlier, Error refusal) {
 }
 
 RowPlan plan_for_possible_edit(const LedgerView& ledger, const Entry& entry) {
-  std::string remedy = "`kimberlite correct " + entry.id + "` lists what you can do with that entry";
-  if (entry.action == kWriteOffAction)
-    if (const auto record = current_write_off(ledger.visible, entry.id))
-      remedy = advice_to_undo(*record, ledger.now) + ", and import the file again";
+  const auto record = entry.action == kWriteOffAction ? current_write_off(ledger.visible, entry.id) : std::nullopt;
+  const std::string remedy = record ? advice_to_undo(*record, ledger.now) + ", and import the file again"
+                                    : advice_to_remove(ledger.visible, entry.id);
   return {Step::kReject,
           {Reason::EXISTS_ALREADY, "",
            absl::StrCat("the row may be an edit of your entry ", describe(entry), ", which the file lacks"),

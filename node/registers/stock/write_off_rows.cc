@@ -80,8 +80,10 @@ class WriteOffReader {
     if (!skipped.empty()) return reading_.skip(row.line, skipped);
     ImportLine line = line_of(row);
     if (weight < columns_.all().size() && row.cells.size() == columns_.all().size() &&
-        columns_.amount(row, weight).value_or(1) == 0)
+        columns_.amount(row, weight).value_or(1) == 0) {
+      if (line.event) reading_.withdrawn.push_back(std::move(line));
       return reading_.skip(row.line, "no_figures");
+    }
     if (row.is_merged(weight)) {
       const Error fault{Reason::BAD_AMOUNT, "carats", "one cell is merged across several rows",
                         "Unmerge it and enter each row's own weight."};

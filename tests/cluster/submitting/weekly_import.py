@@ -14,6 +14,7 @@ import random
 import sys
 
 from weekly_clerk import ROUND_CENTICARATS, Clerk, days
+from weekly_edits import edits
 from weekly_office import ARRIVALS, BOOKS, EXPORTS, LATE_CAUSE, WRITE_OFFS, Office, Row
 from weekly_oracle import FIRST_LINE, Outcome, wrong_late_reasons
 
@@ -60,7 +61,7 @@ def import_workbook(office, clerk, week):
 def play_week(office, clerks, week, chance):
     today = FIRST_FRIDAY + days(7 * (week - 1))
     added = {clerk.book: clerk.add_rows(today) for clerk in clerks}
-    office.begin_day(today, added[ARRIVALS])
+    office.begin_day(today, added.get(ARRIVALS, ()))
     if week == 1 or chance.random() < 0.1:
         office.change_computer()
     for clerk in clerks:
@@ -216,4 +217,4 @@ if __name__ == "__main__":
     with contextlib.ExitStack() as stack:
         office = Office(stack, kimberlite, pathlib.Path(network))
         office.cause_first_refusal()
-        {"year": year, "separate_files": separate_files, "old_home": old_home}[part](office, seed)
+        {"year": year, "edits": edits, "separate_files": separate_files, "old_home": old_home}[part](office, seed)
