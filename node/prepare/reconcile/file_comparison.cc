@@ -160,7 +160,7 @@ class KindComparison {
       if (entry.is_undone) continue;
       if (cancelled_.contains(name_of(entry)) && !result.restated.contains(entry.id) &&
           withdrawn_row_warning(ledger_.visible, {party_, ledger_.now}, {entry.action, "cancelled", entry.id}))
-        by_key.add(entry, resemblance_keys(entry, {is_later_version, entry.action != kWriteOffAction, is_only_row}));
+        by_key.add(entry, resemblance_keys(entry, {is_later_version, true, is_only_row}));
       if (is_named(entry)) continue;
       const bool is_missing =
           is_later_version && (offices_.empty() || offices_.contains(entry.office)) && covers(entry.day);

@@ -94,12 +94,21 @@ class WriteOffMatcher {
     return true;
   }
 
-  /// If one of two equal rows is cancelled, it does not matter which of their entries was undone.
+  [[nodiscard]] bool is_equal(const ComparedRow& row, const Entry& entry) const {
+    const auto record = ledger::Transaction(state_).find<v1::WriteOffRecord>(entry.id);
+    return record && compare_write_off_row(state_, party_, *row.event, *record).differences.empty();
+  }
+
+  /// If one of two equal rows is cancelled and only one entry stands, it does not matter for which row it was made.
   const Entry* cancelled_twin(const ComparedRow& row, const std::set<std::string>& cancelled) {
-    if (!by_id_.contains(row.stated.id)) return nullptr;
-    for (auto [next, last] = standing_.equal_range(content_of(row.stated)); next != last; ++next)
-      if (cancelled.contains(next->second->id) && result_.restated.insert(next->second->id).second) return next->second;
-    return nullptr;
+    const Entry* twin = nullptr;
+    for (auto [next, last] = standing_.equal_range(content_of(row.stated)); next != last; ++next) {
+      const Entry& entry = *next->second;
+      if (!pairs_.ids.contains(entry.id)) return nullptr;
+      if (cancelled.contains(entry.id) && !result_.restated.contains(entry.id) && is_equal(row, entry)) twin = &entry;
+    }
+    if (twin != nullptr) result_.restated.insert(twin->id);
+    return twin;
   }
 
   /// A row's reference can be the id of an entry, such as one that was made by hand.
@@ -115,8 +124,7 @@ class WriteOffMatcher {
     for (auto [next, last] = entries.equal_range(content_of(row.stated)); next != last; ++next) {
       const Entry* entry = next->second;
       if (pairs_.ids.contains(entry->id) || (needs_reference && !may_share_reference(row.stated, *entry))) continue;
-      const auto record = ledger::Transaction(state_).find<v1::WriteOffRecord>(entry->id);
-      if (!record || !compare_write_off_row(state_, party_, *row.event, *record).differences.empty()) continue;
+      if (!is_equal(row, *entry)) continue;
       entries.erase(next);
       return entry;
     }

@@ -79,7 +79,9 @@ def cancelled_twin(office):
     assert outcome(office, WRITE_OFFS, rows)[:2] == (0, [])
     office.correct("correct", "write-off", first)
     rows[1].is_cancelled = True
-    assert outcome(office, WRITE_OFFS, rows)[:2] == (0, [])
+    for reference in "21", "23":
+        rows[0].reference = reference
+        assert outcome(office, WRITE_OFFS, rows)[:2] == (0, []), reference
     assert len(office.entries(WRITE_OFFS)) == len(before) + 1
 
 
