@@ -28,11 +28,11 @@
 #include "node/prepare/reconcile/withdrawn_rows.h"
 #include "node/prepare/rows/row_planner.h"
 #include "proto/base/printable.h"
-#include "proto/base/text_normalization.h"
 #include "proto/base/whole_number.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
 #include "proto/text/error_json.h"
+#include "proto/text/typed_value.h"
 
 namespace kimberlite::cli {
 
