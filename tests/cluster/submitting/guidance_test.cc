@@ -220,7 +220,8 @@ TEST_F(Guidance, OmittedReceiptFiguresDefaultToTheFullShipment) {
   // When the file is extended and imported again, the first receipt is recognized as already submitted.
   write(file, "event,actor,number,carats\nreceipt.confirm,IN," + imported + ",100\nreceipt.confirm,IN," + shipped() +
                   ",100\n");
-  const auto again = run_cli_checked(network_, {"--json", "import", file.string()});
+  // The new row has the weight and date of the receipt that was sent by hand.
+  const auto again = run_cli_checked(network_, {"--json", "import", file.string(), "--despite", "possible_edit"});
   EXPECT_EQ(json::parse(again.output).at("resumed").to_number<int>(), 1) << again.output;
 }
 

@@ -47,8 +47,9 @@ class Imports : public SharedNetworkTest {
   boost::json::object report(const Sheet& sheet, int exit_code = 0) {
     const auto file = network_.folder() / "events.csv";
     write(file, sheet.text());
-    return boost::json::parse(run_cli_checked(network_, {"--json", "import", file.string()}, exit_code).output)
-        .as_object();
+    // All certificates of this suite have the same weight and date, so each new one resembles those of other files.
+    const std::vector<std::string> command{"--json", "import", file.string(), "--despite", "possible_edit"};
+    return boost::json::parse(run_cli_checked(network_, command, exit_code).output).as_object();
   }
 };
 
