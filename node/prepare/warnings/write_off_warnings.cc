@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -57,7 +58,8 @@ std::optional<EventWarning> similar_write_off_warning(const StateReader& state, 
                         "The earlier write-offs could not be read. Check that this one repeats none of them.");
   // The rules refuse the entry, so it cannot count twice.
   if (std::ranges::count(similar, own.id, &Entry::id) > 0) return std::nullopt;
-  std::ranges::stable_sort(similar, {}, [&](const Entry& entry) { return distance_between(own, entry); });
+  std::ranges::sort(similar, {},
+                    [&](const Entry& entry) { return std::tuple(distance_between(own, entry), -entry.day, entry.id); });
   for (const Entry& entry : similar) {
     const auto record = ledger::Transaction(state).find<v1::WriteOffRecord>(entry.id);
     if (!record || record->cancelled() || settles_other_shipment(write_off, *record)) continue;

@@ -135,7 +135,7 @@ class RegisterReader {
       else
         reading_.skip(lines_[at].number, "no_shipment", event_certificate_number(*lines_[at].event));
     }
-    std::ranges::inplace_merge(lines_, lines_.begin() + static_cast<std::ptrdiff_t>(issues), {}, &ImportLine::number);
+    std::ranges::sort(lines_, {}, [](const ImportLine& line) { return std::pair(line.number, line.follows); });
   }
 
   /// A spoilt form may be followed by a valid row with the same number.
