@@ -54,7 +54,7 @@ class WriteOffMatcher {
       file_references_.emplace(reference_of_row_id(id));
       claim_id(id);
     }
-    // An office may number its write-offs anew each year, so only the references of the file's dates count.
+    // An office may restart its numbering each year, so only the references within the file's dates count.
     const auto [first, last] = std::ranges::minmax(rows, {}, [](const ComparedRow& row) { return row.stated.day; });
     for (const auto& [id, entry] : by_id_)
       if (entry->day >= month_start_of(first.stated.day) && entry->day <= last.stated.day)
