@@ -68,7 +68,8 @@ Result<Statement> check(Database& database, const std::string& typed) {
 Result<Statement> all_tables(Database& database, const Visibility& visibility) {
   TRY_ASSIGN(auto tables, database.prepare("SELECT name, type FROM sqlite_schema WHERE type IN ('table', 'view') "
                                            "AND name NOT LIKE 'sqlite%' ORDER BY name"));
-  TRY_ASSIGN(auto columns, database.prepare("SELECT name FROM pragma_table_info(?)"));
+  // A reader's filtered views have the same columns, but compiling them all takes several times as long.
+  TRY_ASSIGN(auto columns, database.prepare("SELECT name FROM pragma_table_info(?, 'main')"));
   std::vector<std::string> cells;
   std::string rows = "SELECT NULL AS \"table\", NULL AS kind, NULL AS columns WHERE 0";
   auto more = tables.step();

@@ -37,8 +37,9 @@ QueryResult query_page(Database& database, const std::string& target) {
 
 std::vector<std::string> all_tables(Database& database) {
   std::vector<std::string> names;
-  const QueryResult tables = run_query(database, {}).value();
-  for (const auto& row : tables.rows) names.push_back(row[0].text);
+  const auto tables = run_query(database, {});
+  if (!tables) throw std::runtime_error(tables.error().to_string());
+  for (const auto& row : tables->rows) names.push_back(row[0].text);
   return names;
 }
 
