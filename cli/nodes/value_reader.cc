@@ -40,6 +40,11 @@ std::filesystem::path key_for_opening(const std::filesystem::path& folder) {
   return candidates.empty() ? std::filesystem::path() : std::get<std::filesystem::path>(*candidates.begin());
 }
 
+/// Together with the commitment, they decide what a seed opens.
+std::pair<std::string, std::string> amounts_and_number_of(const v1::ConfidentialValue& value) {
+  return {value.amounts(), value.number()};
+}
+
 std::string opening_path(const std::string& number) {
   return "/v1/opening/" + number;
 }
@@ -172,20 +177,28 @@ ValueReader::Finding& ValueReader::finding_of(const std::string& commitment) {
 
 std::optional<OpenedValue> ValueReader::open_locally(const v1::ConfidentialValue& value) {
   if (!shared_keyring_) return std::nullopt;
-  if (const auto known = findings_.find(value.commitment()); known != findings_.end() && !known->second.seed.empty())
-    if (auto opened = open_value(value, chain_id_.view(), known->second.seed)) return opened;
-  auto opened = shared_keyring_->open(value);
-  if (opened) add_seed(value.commitment(), opened->seed);
-  return opened;
+  if (const auto known = findings_.find(value.commitment()); known != findings_.end()) {
+    const Finding& finding = known->second;
+    if (finding.opened && finding.opened_from == amounts_and_number_of(value)) return finding.opened;
+    if (auto opened = remember(value, open_value(value, chain_id_.view(), finding.seed))) return opened;
+  }
+  return remember(value, shared_keyring_->open(value));
+}
+
+std::optional<OpenedValue> ValueReader::remember(const v1::ConfidentialValue& value,
+                                                 std::optional<OpenedValue> opened) {
+  if (!opened) return std::nullopt;
+  Finding& finding = finding_of(value.commitment());
+  finding.seed = opened->seed;
+  finding.opened_from = amounts_and_number_of(value);
+  return finding.opened = std::move(opened);
 }
 
 ValueAccess ValueReader::seek(const std::string& party, const std::string& number, const Values& values) {
   Source& source = source_of(party);
   Values missing;
   for (const v1::ConfidentialValue* value : values)
-    if (const auto opened = source.keyring ? source.keyring->open(*value) : std::nullopt)
-      add_seed(value->commitment(), opened->seed);
-    else if (!open_locally(*value))
+    if (!open_locally(*value) && !(source.keyring && remember(*value, source.keyring->open(*value))))
       missing.push_back(value);
   if (missing.empty()) return ValueAccess::kOpens;
   if (config_.nodes.empty() || (!is_certificate_id(number) && !facts::is_certificate_correction_id(number)))
@@ -201,7 +214,7 @@ ValueAccess ValueReader::seek(const std::string& party, const std::string& numbe
   const auto seeds = seeds_in_opening(*body);
   for (const v1::ConfidentialValue* value : missing)
     for (auto [seed, end] = seeds.equal_range(value->commitment()); seed != end; ++seed)
-      if (open_value(*value, chain_id_.view(), seed->second)) add_seed(value->commitment(), seed->second);
+      remember(*value, open_value(*value, chain_id_.view(), seed->second));
   return ValueAccess::kDoesNotOpen;
 }
 
@@ -251,7 +264,7 @@ void ValueReader::prefetch_seeds(const v1::CertificateRecord& certificate) {
     if (party.empty()) continue;
     const Source& source = source_of(party);
     const RequestKind kind{NodePort::kHttp, options_.timeout_s * 1000};
-    if (source.node && !(source.keyring && source.keyring->open(declared)) &&
+    if (source.node && !(source.keyring && remember(declared, source.keyring->open(declared))) &&
         !failover_list().silence_of(source.address, kind, std::chrono::steady_clock::now()))
       source.node->prefetch(opening_path(certificate.number()));
     return;  // The first side's node normally has all seeds.

@@ -13,6 +13,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "cli/home/home.h"
@@ -89,6 +90,9 @@ class ValueReader {
   /// What is known about one value.
   struct Finding {
     std::string seed;
+    /// The last result for that seed, with the value's amounts and number. Checking a commitment is slow.
+    std::optional<OpenedValue> opened;
+    std::pair<std::string, std::string> opened_from;
     /// The value of `reader_changes_` when fetch_seeds() and seek_by_number() last looked for the seed.
     std::optional<std::uint64_t> sought_in;
     std::optional<std::uint64_t> sought_by_number_in;
@@ -110,6 +114,8 @@ class ValueReader {
   void seek_by_number(const v1::ConfidentialValue& value);
   /// Opens a value with a remembered seed or with the secrets that all readers of the home folder share.
   std::optional<OpenedValue> open_locally(const v1::ConfidentialValue& value);
+  /// Remembers the result of opening a value, if there is one, and returns it.
+  std::optional<OpenedValue> remember(const v1::ConfidentialValue& value, std::optional<OpenedValue> opened);
   Finding& finding_of(const std::string& commitment);
 
   GlobalOptions options_;
