@@ -92,13 +92,19 @@ class Outcome:
         rows = filter(self.may_be_another_write_off, self.rows)
         return self.only_on_ledger + collections.Counter(row.content for row in rows)
 
+    def withdraws_an_entry(self, row):
+        """Renumbering can give a cancelled write-off every cell with which its twin was entered. The two rows then
+        have the same claim to that entry."""
+        twins = (one for one in self.rows if (one.entered, one.entered_reference) == (row.content, row.reference))
+        return any(one.entered in self.only_on_ledger for one in [row, *twins])
+
     def needless_rows(self):
         doubtful = self.doubtful_contents()
         allowed = self.only_in_workbook + (doubtful - self.only_on_ledger)
         for row, one in self.named.items():
             content = stated_by(self.book, row)
             allowed[content] -= 1
-            if not (allowed[content] >= 0 if content else row.entered in self.only_on_ledger):
+            if not (allowed[content] >= 0 if content else self.withdraws_an_entry(row)):
                 yield "a row that agrees with the ledger is named", f"{row}: {one}"
             elif "possible_edit" in one["stops"]:
                 if not any(name in one["message"] and self.after[name] in doubtful for name in self.after):
