@@ -158,8 +158,7 @@ void print(const Context& context, std::string_view name, const QueryResult& res
     table.add(std::move(cells));
   }
   if (!table.empty()) table.print(context.out);
-  context.out << (table.empty() ? "" : "\n") << format_count(result.rows.size())
-              << (result.rows.size() == 1 ? " row" : " rows")
+  context.out << (table.empty() ? "" : "\n") << format_rows(result.rows.size())
               << (result.more ? ". To see more, use --offset or a higher --limit." : "") << '\n';
   if (std::ranges::any_of(result.columns, [](const std::string& column) { return column.ends_with("coverage"); }))
     context.out

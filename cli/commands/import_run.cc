@@ -209,8 +209,8 @@ Result<void> add_confidential_options(ImportOptions& options, const Context& con
 void print_dropped_prices(const Context& context, const ImportFile& file, const ImportOptions& options) {
   for (const auto& [event, lines] : count_dropped_prices(file, options.first_line, options.last_line))
     context.err << "Prices are confidential on this network, so the value in US dollars is omitted from "
-                << (event == "stats.trade" ? "the partner lines of " : "") << format_count(lines)
-                << (lines == 1 ? " row" : " rows") << " of " << event << ".\n";
+                << (event == "stats.trade" ? "the partner lines of " : "") << format_rows(lines) << " of " << event
+                << ".\n";
 }
 
 /// Prints how to upload the files of document.add lines, because an import sends only events.

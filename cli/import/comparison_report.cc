@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <ranges>
 
 #include "cli/terminal/table.h"
 #include "proto/base/civil_time.h"
@@ -54,14 +53,11 @@ void ComparisonReport::print_missing(std::ostream& out) const {
   if (!missing_ && !classes_.empty())
     out << "\nThe node's tables did not respond, so edited and deleted rows may go unnoticed. Check again later.\n";
   if (!missing_ || missing_->empty()) return;
-  out << "\nThese entries are missing from the file, and still count on the ledger:\n";
-  Table table({"event", "number or id", "date", "trader", ">carats"});
-  for (const prepare::Entry& entry : *missing_ | std::views::take(kMissingEntriesShown))
+  Table table({"event", "number or id", "date", "trader", ">carats"}, kMissingEntriesShown);
+  for (const prepare::Entry& entry : *missing_)
     table.add(
         {entry.action, entry.id, format_date(entry.day), entry.trader, format_hundredths(entry.weight_centicarats)});
-  table.print(out);
-  if (missing_->size() > kMissingEntriesShown)
-    out << "and " << format_count(missing_->size() - kMissingEntriesShown) << " more (use --json to list all)\n";
+  table.print_section("These entries are missing from the file, and still count on the ledger:", out);
   out << "An entry from another file or a form needs nothing. Void a wrong one, or remove it with `kimberlite "
          "correct`.\n";
 }

@@ -58,12 +58,12 @@ void add_outliers(const ImportFile& file, const ImportOptions& options, ImportAd
       advice.lines.push_back({line.number, line.action, event_certificate_number(*line.event), found->second});
 }
 
-void print_check_faults(const std::vector<LineResult>& faults, bool has_recorded, std::ostream& out) {
+Table table_of_faults(const std::vector<LineResult>& faults, bool has_recorded) {
   Table table{{">line", "event", "reason", "field", "message"}};
   for (const auto& fault : faults)
     if (fault.has_recorded == has_recorded)
       table.add({std::to_string(fault.line), fault.action, fault.reason, fault.field, fault.message.text()});
-  table.print(out);
+  return table;
 }
 
 }  // namespace
@@ -90,13 +90,11 @@ void print_check(const ImportReport& check, std::ostream& out) {
   const auto record_only =
       static_cast<std::uint64_t>(std::ranges::count_if(check.differing, &LineResult::has_recorded));
   const std::uint64_t to_send = check.as_expected() - check.accepted_before;
-  out << format_count(to_send) << (to_send == 1 ? " row" : " rows") << " can be sent"
-      << (record_only > 0 ? " in full\n" : "\n");
+  out << format_rows(to_send) << " can be sent" << (record_only > 0 ? " in full\n" : "\n");
   if (record_only > 0)
-    out << format_count(record_only) << (record_only == 1 ? " row" : " rows")
-        << " will record the printed certificate, but not confirm its receipt\n";
+    out << format_rows(record_only) << " will record the printed certificate, but not confirm its receipt\n";
   if (check.accepted_before > 0)
-    out << format_count(check.accepted_before) << (check.accepted_before == 1 ? " row is" : " rows are")
+    out << format_rows(check.accepted_before) << (check.accepted_before == 1 ? " is" : " are")
         << " already on the ledger, and will be skipped\n";
   if (check.left_out > 0) {
     out << format_count(check.left_out)
@@ -109,14 +107,11 @@ void print_check(const ImportReport& check, std::ostream& out) {
   check.history.print(out, true);
   check.advice.print_checks(out);
   check.advice.print_rows(out);
-  if (record_only > 0) {
-    out << "\nRows that will be recorded, but not confirmed:\n";
-    print_check_faults(check.differing, true, out);
-  }
+  table_of_faults(check.differing, true).print_section("Rows that will be recorded, but not confirmed:", out);
   if (check.differing.size() > record_only) {
     if (!check.advice.lines.empty() || !check.history.empty() || record_only > 0)
       out << "\nRows that cannot be sent:\n";
-    print_check_faults(check.differing, false, out);
+    table_of_faults(check.differing, false).print(out);
   }
   check.print_differences(out);
 }

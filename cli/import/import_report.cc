@@ -1,7 +1,6 @@
 #include "cli/import/import_report.h"
 
 #include <algorithm>
-#include <ranges>
 #include <string_view>
 #include <utility>
 
@@ -48,44 +47,32 @@ std::string outcome_text(const LineResult& result) {
   return result.outcome == LineOutcome::kRefused ? text + " " + result.reason : text;
 }
 
-void print_omitted_count(std::size_t lines, std::ostream& out) {
-  if (lines > kLinesShown) out << "and " << format_count(lines - kLinesShown) << " more (use --json to list all)\n";
-}
-
 /// Prints a table of the failed lines. It has a column for the expected outcome only if `with_expectations` is true.
 void print_failed_lines(const std::vector<LineResult>& failed, bool with_expectations, std::ostream& out) {
-  if (failed.empty()) return;
-  out << (with_expectations ? "\nRows whose result is not the one that the file expects:\n"
-                            : "\nRows that were not accepted:\n");
   std::vector<std::string> headers{">line", "event", "number"};
   if (with_expectations) headers.emplace_back("expected");
   headers.insert(headers.end(), {"result", "message"});
-  Table table(std::move(headers));
-  for (const LineResult& result : failed | std::views::take(kLinesShown)) {
+  Table table(std::move(headers), kLinesShown);
+  for (const LineResult& result : failed) {
     std::vector<std::string> cells{std::to_string(result.line), result.action, result.subject};
     if (with_expectations) cells.push_back(result.expected);
     cells.insert(cells.end(), {outcome_text(result), result.text()});
     table.add(std::move(cells));
   }
-  table.print(out);
-  print_omitted_count(failed.size(), out);
+  table.print_section(
+      with_expectations ? "Rows whose result is not the one that the file expects:" : "Rows that were not accepted:",
+      out);
 }
 
 /// Prints a table of the lines for which `texts_of` returns any text. Prints nothing if there are none.
 template <typename TextsOf>
 void print_line_texts(const std::deque<AdvisedLine>& lines, std::string_view title, const std::string& column,
                       const TextsOf& texts_of, std::ostream& out) {
-  Table table({">line", "event", "number", column});
-  std::size_t count = 0;
-  for (const AdvisedLine& result : lines) {
-    const std::vector<std::string> texts = texts_of(result);
-    if (!texts.empty() && ++count <= kLinesShown)
+  Table table({">line", "event", "number", column}, kLinesShown);
+  for (const AdvisedLine& result : lines)
+    if (const std::vector<std::string> texts = texts_of(result); !texts.empty())
       table.add({std::to_string(result.line), result.action, result.subject, absl::StrJoin(texts, " ")});
-  }
-  if (count == 0) return;
-  out << '\n' << title << '\n';
-  table.print(out);
-  print_omitted_count(count, out);
+  table.print_section(title, out);
 }
 
 /// Returns the line's notes, or else its checks and stops. The stops that kept the line out are in its message.
@@ -145,7 +132,7 @@ void ImportAdvice::print_checks(std::ostream& out) const {
   if (has_unchecked_repeats) out << '\n' << prepare::repeat_unchecked_warning().text << '\n';
   if (!uncompared.empty()) out << '\n';
   for (const auto& [column, rows] : uncompared)
-    out << "The column " << column << " was not compared in " << format_count(rows) << (rows == 1 ? " row" : " rows")
+    out << "The column " << column << " was not compared in " << format_rows(rows)
         << ", because the certificate on the ledger does not state it.\n";
 }
 
@@ -163,7 +150,7 @@ void ImportAdvice::print_rows(std::ostream& out) const {
 }
 
 std::string time_mismatch_notice(std::uint64_t lines) {
-  return format_count(lines) + (lines == 1 ? " row has" : " rows have") +
+  return format_rows(lines) + (lines == 1 ? " has" : " have") +
          " a time (field t) that differs from the ledger's clock. The ledger records the time at which it\n"
          "accepts an event, and uses t only to date a certificate that has no issue_date. To replay past events\n"
          "at their original times, create a replay network that begins before them:\n"
@@ -180,7 +167,7 @@ void ConfidentialCounts::add_to(json::object& report) const {
 
 void ConfidentialCounts::print_unchecked(std::ostream& out) const {
   if (unchecked_prices == 0) return;
-  out << "\nThe price in " << format_count(unchecked_prices) << (unchecked_prices == 1 ? " row" : " rows")
+  out << "\nThe price in " << format_rows(unchecked_prices)
       << " was not compared with the ledger, because the value there cannot be decrypted here.\nThe other fields "
          "agree. To compare prices, import again when your government's node responds, or add --viewing-keys.\n";
 }

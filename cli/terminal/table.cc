@@ -31,7 +31,8 @@ std::size_t display_width(std::string_view text) {
       std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; }));
 }
 
-Table::Table(std::vector<std::string> headers) : headers_(std::move(headers)) {
+Table::Table(std::vector<std::string> headers, std::size_t rows_max)
+    : rows_max_(rows_max), headers_(std::move(headers)) {
   for (auto& header : headers_) {
     const bool right = header.starts_with('>');
     right_.push_back(right);
@@ -41,6 +42,10 @@ Table::Table(std::vector<std::string> headers) : headers_(std::move(headers)) {
 
 void Table::add(std::vector<std::string> cells) {
   KIMBERLITE_ASSERT(cells.size() == headers_.size(), "a row has one cell for each column");
+  if (rows_.size() == rows_max_) {
+    ++omitted_;
+    return;
+  }
   for (std::string& cell : cells) cell = printable(cell);
   rows_.push_back(std::move(cells));
 }
@@ -60,6 +65,13 @@ void Table::print(std::ostream& out) const {
   };
   print_cells(headers_);
   for (const auto& row : rows_) print_cells(row);
+  if (omitted_ > 0) out << "and " << format_count(omitted_) << " more (use --json to list all)\n";
+}
+
+void Table::print_section(std::string_view title, std::ostream& out) const {
+  if (empty()) return;
+  out << '\n' << title << '\n';
+  print(out);
 }
 
 void FieldList::add(std::string_view name, std::string_view value) {
@@ -79,6 +91,10 @@ std::string format_count(std::uint64_t number) {
     digits.insert(at, 1, ',');
   }
   return digits;
+}
+
+std::string format_rows(std::uint64_t rows) {
+  return format_count(rows) + (rows == 1 ? " row" : " rows");
 }
 
 }  // namespace kimberlite::cli

@@ -20,14 +20,6 @@ constexpr int kHistoryPageRowsMax = 1'000;
 constexpr int kHistoryPagesMax = 200;
 constexpr std::size_t kHistoryRowsShownMax = 50;
 
-void print_history_table(const char* title, const Table& table, std::size_t rows, std::ostream& out) {
-  if (rows == 0) return;
-  out << '\n' << title << '\n';
-  table.print(out);
-  if (rows > kHistoryRowsShownMax)
-    out << "and " << format_count(rows - kHistoryRowsShownMax) << " more (use --json to list all)\n";
-}
-
 /// The date is fixed, so that the ledger refuses the same command on a later day.
 std::string write_off_command(const boost::json::object& row) {
   const std::string lots = text_at(row, "opening_lots");
@@ -103,20 +95,20 @@ void HistoryReport::add_to(boost::json::object& report) const {
 
 void HistoryReport::print_undrawn(std::ostream& out) const {
   if (undrawn_.empty()) return;
-  Table table({"number", "issued", ">carats", "fitting lots"});
-  std::string commands;
-  for (const auto& [date, row] : undrawn_ | std::views::take(kHistoryRowsShownMax)) {
+  Table table({"number", "issued", ">carats", "fitting lots"}, kHistoryRowsShownMax);
+  for (const auto& [date, row] : undrawn_) {
     const std::string lots = text_at(row, "opening_lots");
     table.add({text_at(row, "number"), date, text_at(row, "carats"), lots.empty() ? "not checked" : lots});
+  }
+  std::string commands;
+  for (const auto& [date, row] : undrawn_ | std::views::take(kHistoryRowsShownMax))
     if (const std::string unclear = text_at(row, "unclear_write_offs"); !unclear.empty())
       absl::StrAppend(&commands, "  ", date, ": ", text_at(row, "number"), " may already be written off (",
                       printable(unclear),
                       "). To confirm that, undo the write-off, and enter one for each certificate.\n");
     else if (row.contains("write_off_date"))
       absl::StrAppend(&commands, "  ", date, ": ", printable(write_off_command(row)), "\n");
-  }
-  print_history_table("These exports take nothing out of your opening stock, although their origin fits it:", table,
-                      undrawn_.size(), out);
+  table.print_section("These exports take nothing out of your opening stock, although their origin fits it:", out);
   out << "The ledger does not know when that stock was counted. Goods that left before the count need nothing.\n"
          "Goods that were counted and then left were not there when you connected, so your stock is too high.\n"
       << (commands.empty() ? "Removing them needs rules version 5. Until then, do not re-export those carats.\n"
@@ -145,20 +137,18 @@ void HistoryReport::print(std::ostream& out, bool is_dry_run) const {
         << " of the matching rows, so they add nothing to your stock.\nIf your opening stock lacks such goods, "
            "run `kimberlite confirm NUMBER --cause REASON` (from rules version 5).\n";
 
-  Table in_file({">line", "number"});
-  for (const auto& [line, number] : only_in_file_ | std::views::take(kHistoryRowsShownMax))
-    in_file.add({std::to_string(line), number});
-  print_history_table("Only in the file. The import treats these rows as usual:", in_file, only_in_file_.size(), out);
+  Table in_file({">line", "number"}, kHistoryRowsShownMax);
+  for (const auto& [line, number] : only_in_file_) in_file.add({std::to_string(line), number});
+  in_file.print_section("Only in the file. The import treats these rows as usual:", out);
   if (issues_)
     out << "Issuing does not ship. For goods that have left, import their shipments, or run\n`kimberlite ship NUMBER "
            "--seal SEAL --ship-date DATE --late-cause REASON`.\n";
-  Table on_ledger({"number", "partner", "issued", ">carats", "next"});
-  for (const boost::json::object& row : only_on_ledger_ | std::views::take(kHistoryRowsShownMax)) {
+  Table on_ledger({"number", "partner", "issued", ">carats", "next"}, kHistoryRowsShownMax);
+  for (const boost::json::object& row : only_on_ledger_) {
     on_ledger.add({text_at(row, "number"), text_at(row, "partner"), text_at(row, "issue_date"),
                    format_hundredths(prepare::figure_in(row, "weight_centicarats")), text_at(row, "next")});
   }
-  print_history_table("Only on the ledger. Check whether your register has these under another number:", on_ledger,
-                      only_on_ledger_.size(), out);
+  on_ledger.print_section("Only on the ledger. Check whether your register has these under another number:", out);
   print_undrawn(out);
 }
 
