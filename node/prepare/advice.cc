@@ -162,8 +162,11 @@ facts::Concerns concerns_before(const AdviceContext& context, const v1::Event& e
   if (!certificate) return {};
   facts::Concerns concerns = assessor.of(*certificate);
   drop_if_in_time(event, *certificate, concerns);
-  if (event.has_certificate_replace())
-    std::erase_if(concerns.list, [](const facts::Concern& one) { return one.code() == "lost" && one.source.empty(); });
+  // The exporter needs no reminder of the loss that it makes good, or of its own late entry.
+  std::erase_if(concerns.list, [&](const facts::Concern& one) {
+    return one.source.empty() && ((event.has_certificate_replace() && one.code() == "lost") ||
+                                  (event.has_certificate_ship() && one.code() == "entered_late"));
+  });
   std::erase_if(concerns.list, [&](const facts::Concern& one) { return makes_exception_to(one, event); });
   drop_if_corrected(event, context.signer.party, concerns);
   drop_if_amended(state, assessor, event, concerns);

@@ -96,15 +96,22 @@ ledger::OriginSet origins_after(const v1::Event& event, const v1::CertificateRec
   return origins;
 }
 
-/// Removes the dollars from two lists of goods lines, unless both have them.
-void drop_unknown_prices(json::value& typed, json::value& kept) {
-  const auto has_prices = [](const json::value& lines) {
-    return std::ranges::all_of(lines.get_array(),
-                               [](const json::value& line) { return line.get_object().contains("usd"); });
-  };
-  if (has_prices(typed) && has_prices(kept)) return;
-  for (json::value* lines : {&typed, &kept})
-    for (json::value& line : lines->get_array()) line.get_object().erase("usd");
+/// Removes the amounts of the goods lines that cannot be compared or need not be: dollars that only one side has, and
+/// the amounts of a single line that only repeat the event's totals.
+void drop_uncompared_amounts(json::object& event, json::object& record, bool is_confidential) {
+  if (!event.contains("hs") || !record.contains("hs")) return;
+  json::array& typed = event.at("hs").get_array();
+  json::array& kept = record.at("hs").get_array();
+  for (const std::string_view key : {"carats", "usd"}) {
+    const auto lacks_key = [&](const json::value& line) { return !line.get_object().contains(key); };
+    const bool is_unknown = is_confidential && key == "usd" &&
+                            (std::ranges::any_of(typed, lacks_key) || std::ranges::any_of(kept, lacks_key));
+    const bool repeats_total = typed.size() == 1 && kept.size() == 1 && event.contains(key) &&
+                               text_at(typed[0].get_object(), key) == text_at(event, key);
+    if (!is_unknown && !repeats_total) continue;
+    for (json::array* lines : {&typed, &kept})
+      for (json::value& line : *lines) line.get_object().stable_erase(key);
+  }
 }
 
 /// Returns true if an empty value in the field states that the certificate has none. A cause describes no certificate.
@@ -181,8 +188,7 @@ Comparison compare_event_fields(const EventContent& event, const json::object& t
   auto event_fields = with_typed_zeros(*event.message, typed);
   auto record = message_to_json(certificate);
   const bool is_confidential = certificate.has_declared_value();
-  if (is_confidential && event_fields.contains("hs") && record.contains("hs"))
-    drop_unknown_prices(event_fields.at("hs"), record.at("hs"));
+  drop_uncompared_amounts(event_fields, record, is_confidential);
   // Equal amounts have different encrypted values, so only opened amounts are compared.
   const bool is_encrypted = event_fields.erase("encrypted_value") > 0;
   Comparison result;

@@ -190,7 +190,7 @@ class KindComparison {
 
   /// The last row of a growing file may have been the only one of its month.
   [[nodiscard]] bool covers(std::int32_t day) const {
-    const bool is_growing = last_day_ - first_day_ >= kMonthDaysMax;
+    const bool is_growing = last_day_ - first_day_ >= kMonthDaysMax || day_of(ledger_.now) - last_day_ <= kMonthDaysMax;
     return day >= month_start_of(first_day_) &&
            (is_growing ? previous_month_start(day) : month_start_of(day)) <= last_day_;
   }

@@ -4,8 +4,9 @@
 //
 // A file that names some of the office's entries is a later version of an imported one. Only then is an entry
 // *missing*: the file lacks it, although it is of the same kind and office, and lies within the file's months. A file
-// that spans more than a month is a growing one, so the next month counts too. In a later version, little resemblance
-// suffices for a possible edit. In any other file, it takes more than chance can explain.
+// that spans more than a month, or has a row from the last month, may be growing, so the next month counts too. In a
+// later version, little resemblance suffices for a possible edit. In any other file, it takes more than chance can
+// explain.
 #pragma once
 
 #include <cstddef>

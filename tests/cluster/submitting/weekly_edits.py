@@ -60,6 +60,24 @@ def last_row_of_a_new_month(office):
     assert outcome(office, WRITE_OFFS, growing) == (0, [], ["44.29"])
 
 
+def first_month_end_of_a_workbook(office):
+    """A workbook that is still in use may have lost its newest row, however few days it spans."""
+    rows = [write_off(f"Y{at}", when, 9901 + at, TRADERS[2]) for at, when in enumerate([day(2, 24), day(3, 1)])]
+    assert outcome(office, WRITE_OFFS, rows)[:2] == (0, [])
+    assert "99.02" in outcome(office, WRITE_OFFS, rows[:1])[2]
+    rows[1].content = rows[1].content._replace(day=day(2, 27), centicarats=9920)
+    assert outcome(office, WRITE_OFFS, rows)[:2] == (6, ["possible_edit"])
+
+
+def edited_weight_is_one_difference(office):
+    for centicarats in 3737, 3773:
+        table = office.table_of(EXPORTS, [certificate("IN-0000040", day(3, 4), centicarats)])
+        _, report = office.import_table(EXPORTS, table, ANSWERS)
+        assert "entered_late" not in str(report), report
+    [row] = report["differing"]
+    assert "in carats (row: 37.73; ledger: 37.37)." in row["message"], row
+
+
 def second_file_of_a_company(office):
     trader = TRADERS[1]
     rows = [write_off("11", day(3, 4), 5531, trader), write_off("12", day(3, 5), 6637, trader)]
@@ -94,4 +112,6 @@ def edits(office, _):
     last_row_of_a_new_month(office)
     second_file_of_a_company(office)
     cancelled_twin(office)
+    first_month_end_of_a_workbook(office)
+    edited_weight_is_one_difference(office)
     assert not (refusals := office.new_refusals()), refusals
