@@ -107,7 +107,9 @@ TEST_F(WeeklyWorkbook, AnIgnoredColumnIsWatchedForAlarmingWords) {
   office_.read(kRemarks + "Hand carried\n");
   office_.answer("columns", "Remarks", "");
   EXPECT_EQ(office_.read(kRemarks + "Came by air\n"), kBothArrivals);
-  for (const std::string remark : {"Detained - seal broken", "Goods detained by customs", "Cancelled", "EUR"})
+  for (const std::string remark :
+       {"Detained - seal broken", "Goods detained by customs", "Cancelled", "EUR", "Impounded", "Not released",
+        "Stopped at customs", "Seal broken", "Duplicate of line 4"})
     EXPECT_EQ(office_.read(kRemarks + remark),
               kFirstArrival + "?? status Remarks: " + remark + ": alarming_remark\n- 3 cancelled\n");
   office_.answer("status", "Remarks: Cancelled", "skip");
