@@ -30,13 +30,16 @@ function originsIn({events}: ReviewedRow, {countries}: Vocabulary): string[] {
   return events.flatMap(({event}) => originNames(originsOf(event), (code) => countries.get(code) ?? code));
 }
 
-function totalsOf(ledger: Ledger, rows: ReviewedRow[], vocabulary: Vocabulary): HTMLElement {
-  const sum = (field: string) => Number(rows.reduce((all, row) => all + hundredths(textIn(row, field) || '0'), 0n));
+function totalsOf(ledger: Ledger, all: ReviewedRow[], vocabulary: Vocabulary): HTMLElement {
+  // A row that only ships an earlier certificate has no figures, so it does not count beside new certificates.
+  const weighed = all.filter((row) => textIn(row, 'carats'));
+  const rows = weighed.length > 0 ? weighed : all;
+  const sum = (field: string) => Number(rows.reduce((total, row) => total + hundredths(textIn(row, field) || '0'), 0n));
   const areWriteOffs = rows.every(({row}) => isWriteOff(row));
   const lacksPrices = !areWriteOffs && isConfidential(ledger) && rows.some((row) => isUnset(textIn(row, 'usd')));
   const given = (field: string, shown: string) => rows.some((row) => textIn(row, field)) ? shown : '';
   const days = rows.map((row) => textIn(row, 'issue_date')).filter(Boolean).sort();
-  const parcels = rows.reduce((all, row) => all + Number(textIn(row, 'parcels')), 0);
+  const parcels = rows.reduce((total, row) => total + Number(textIn(row, 'parcels')), 0);
   return facts([
     [translate(areWriteOffs ? 'register_write_offs' : 'nav_certificates'), count(rows.length)],
     [translate('register_total_weight'), given('carats', carats(sum('carats')))],
@@ -130,9 +133,11 @@ export function rowsOverview(ledger: Ledger, open: Row[], vocabulary: Vocabulary
   });
   draw();
   const isEncrypted = open.some((row) => valueField in ((row.record ?? row).toSign ?? {}));
+  const hasRemarks = open.some((row) => isWriteOff(row) && row.event['cause']);
   const content =
       h('div', {class: 'rows-overview'}, isStatistics(actions[0]) ? null : totalsOf(ledger, rows, vocabulary),
-        isEncrypted ? h('p', {class: 'pad'}, translate('register_encrypted')) : null, legend,
+        isEncrypted ? h('p', {class: 'pad'}, translate('register_encrypted')) : null,
+        hasRemarks ? h('p', {class: 'pad'}, translate('register_public_remarks')) : null, legend,
         rows.length >= searchedRowsMin ? h('label', {class: 'pad row noprint'}, translate('register_search'), search) :
                                          null,
         status, table);

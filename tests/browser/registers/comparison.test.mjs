@@ -196,6 +196,15 @@ test('many edited write-offs get one answer', async () => {
       (await sign('Sign 4 write-offs')).map(({carats}) => carats).sort(), ['21.50', '22.50', '23.50', '24.50']);
 });
 
+test('the review says that the remarks of write-offs are public', async () => {
+  const sheet = (note) =>
+      ['Ref,Company,Date,Reason,Rough carats,Origin,Notes', `N-1,IN-TRADER-02,${today},Polished,7.13,Canada,${note}`];
+  await review(...sheet('invoice 44'));
+  await browser.see('The remarks go on the ledger permanently');
+  await review(...sheet(''));
+  assert.doesNotMatch(await browser.text(), /The remarks go on the ledger/);
+});
+
 test('an edited later delivery waits for an answer', async () => {
   const number = 'BW-0000201';
   issue(number, 'IN');
@@ -230,7 +239,7 @@ test('a register of exports issues and then ships, and counts each row once', as
   const text = await browser.text();
   assert.match(text, /register\.csv\s+Issue a certificate · Ship the goods[^]*Issued, not shipped yet: Line 3/);
   assert.match(text, /3 new rows to sign[^]*Certificates\s+3\s+Total weight\s+906\.75 ct/);
-  assert.doesNotMatch(text, /Skipped lines|to be given/);
+  assert.doesNotMatch(text, /Skipped lines|to be given|Entered late/);
   await browser.type('[name=late_cause]', reason);
   const events = await sign('Sign 3 certificates');
   assert.deepEqual(described(events), [
@@ -239,6 +248,9 @@ test('a register of exports issues and then ships, and counts each row once', as
   ]);
   await browser.see('Signed 3 certificates.');
   assert.deepEqual((await hrefOf('main a[href^="/paper/"]')).match(/\d{7}/g).sort(), ['0000301', '0000302', '0000303']);
+
+  await review(exports, exported(302, today, today), exported(309, today));
+  assert.match(await browser.text(), /2 new rows to sign[^]*Certificates\s+1\s+Total weight\s+309\.25 ct/);
 
   assert.equal(await review(exports, exported(301, today), exported(302, today, today), rows[2]), '1 1 1 0');
   assert.match(
