@@ -1,7 +1,7 @@
 #include "cli/import/earlier_versions.h"
 
+#include <algorithm>
 #include <map>
-#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -43,8 +43,7 @@ class PlaintextForm {
     if (!content || content->kind->price_fields.empty()) return reviews_->restore(event);
     const EventKind& kind = *content->kind;
     if (kind.encrypted_value_field == nullptr) return registers::without_prices(event);
-    const std::unique_ptr<google::protobuf::Message> message(content->message->New());
-    message->CopyFrom(*content->message);
+    const auto message = content->copy();
     const auto open = [&](const v1::ConfidentialValue& value) { return open_value(value, chain_id_.view(), seed); };
     if (auto* receipt = dynamic_cast<v1::CorrectReceipt*>(message.get())) receipt->clear_first_value();
     if (seed.empty() || !reveal_prices(kind, *message, open)) return make_event(*message);
@@ -90,30 +89,6 @@ bool mostly_in_file(const std::vector<AcceptedEvent>& events, std::map<Digest, s
   return 2 * found > events.size();
 }
 
-/// The events accepted from earlier versions of the file, indexed by identity_of(). Each event can be matched with at
-/// most one line.
-class AcceptedEventIndex {
- public:
-  void add(const AcceptedEvent& event) {
-    if (unclaimed_.insert(event.entry.verdict->id).second) by_identity_.emplace(event.identity, event);
-  }
-  /// Excludes an envelope that is already matched with a line.
-  void mark_used(const Digest& envelope) { unclaimed_.erase(envelope); }
-  /// Returns an unused event that matches the line and marks it as used, or returns nullopt.
-  std::optional<AcceptedEvent> claim_match(const v1::Event& line, const boost::json::object& typed,
-                                           const Digest& identity) {
-    const auto [first, last] = by_identity_.equal_range(identity);
-    for (auto found = first; found != last; ++found)
-      if (matches_line(found->second.event, line, typed) && unclaimed_.erase(found->second.entry.verdict->id) > 0)
-        return found->second;
-    return std::nullopt;
-  }
-
- private:
-  std::set<Digest> unclaimed_;  // ids of the envelopes that are not matched yet
-  std::multimap<Digest, AcceptedEvent> by_identity_;
-};
-
 }  // namespace
 
 Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile& file,
@@ -130,7 +105,11 @@ Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile
   for (const registers::ImportLine& line : file.lines)
     if (can_carry_over(line)) ++line_counts[identity_of(party_of(line), form.of(*line.event))];
   if (line_counts.empty()) return CarriedOver();
-  AcceptedEventIndex accepted;
+  // Each envelope answers for one line only, although several journals may have it.
+  std::set<Digest> envelopes;
+  for (const auto& [step, entry] : journal.entries())
+    if (entry.verdict) envelopes.insert(entry.verdict->id);
+  std::multimap<Digest, AcceptedEvent> unclaimed;  // by identity
   std::size_t other_names = 0;
   for (const auto& path : journal.other_journals()) {
     const std::string name = ImportJournal::file_name_of(path);
@@ -139,25 +118,25 @@ Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile
     TRY_ASSIGN(const auto entries, ImportJournal::accepted_events(path, chain_id));
     const auto events = events_of(entries, name, form, rules_version);
     if (!same_name && !mostly_in_file(events, line_counts)) continue;
-    for (const auto& event : events) accepted.add(event);
-  }
-  for (const registers::ImportLine& line : file.lines) {
-    const auto* entry = journal.find(line.number, ImportStep::kEvent);
-    if (entry != nullptr && entry->verdict) accepted.mark_used(entry->verdict->id);
+    for (const auto& event : events)
+      if (envelopes.insert(event.entry.verdict->id).second) unclaimed.emplace(event.identity, event);
   }
   CarriedOver carried_over;
   for (const registers::ImportLine& line : file.lines) {
     if (!can_carry_over(line) || journal.find(line.number, ImportStep::kEvent) != nullptr) continue;
     const v1::Event stated = form.of(*line.event);
-    const auto event = accepted.claim_match(stated, *line.filled_fields, identity_of(party_of(line), stated));
+    const auto [first, last] = unclaimed.equal_range(identity_of(party_of(line), stated));
+    const auto found = std::find_if(
+        first, last, [&](const auto& one) { return matches_line(one.second.event, stated, *line.filled_fields); });
+    if (found == last) continue;
+    const AcceptedEvent event = std::move(unclaimed.extract(found).mapped());
     // The journal does not show whether the row's printed details have changed, so the ledger must be asked.
-    if (!event || (line.printed && is_recorded_id(event_certificate_number(event->event)))) continue;
-    auto written = journal.record_envelope(line.number, ImportStep::kEvent, event->entry.envelope, event->entry.seed);
-    if (written) written = journal.record_verdict(line.number, ImportStep::kEvent, *event->entry.verdict);
-    TRY(written);
+    if (line.printed && is_recorded_id(event_certificate_number(event.event))) continue;
+    TRY(journal.record_envelope(line.number, ImportStep::kEvent, event.entry.envelope, event.entry.seed));
+    TRY(journal.record_verdict(line.number, ImportStep::kEvent, event.entry.verdict.value()));
     if (!line.stated.empty()) continue;
     ++carried_over.events;
-    carried_over.files.insert(event->file);
+    carried_over.files.insert(event.file);
   }
   return carried_over;
 }
