@@ -184,8 +184,7 @@ void add_checked_copy(const LedgerReport& report, json::object& response) {
 /// open it.
 json::object signed_fields(const PrintedCode& code, const GenesisDocument& genesis) {
   const auto content = open_event(code.event());
-  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
-  message->CopyFrom(*content->message);
+  const auto message = content->copy();
   const bool is_encrypted = encrypted_value_of(*content->kind, *message) != nullptr;
   const bool opens = reveal_prices(*content->kind, *message, [&](const v1::ConfidentialValue& value) {
     return open_value(value, genesis.chain_id.view(), code.seed);

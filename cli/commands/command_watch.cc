@@ -3,7 +3,6 @@
 #include <boost/json.hpp>
 #include <chrono>
 #include <condition_variable>
-#include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -101,8 +100,7 @@ void reveal_events(json::object& leaf, const ValueOpener& open) {
     const auto event = event_from_json(fields);
     const auto content = event ? open_event(*event) : std::unexpected(event.error());
     if (!content) continue;
-    const std::unique_ptr<google::protobuf::Message> message(content->message->New());
-    message->CopyFrom(*content->message);
+    const auto message = content->copy();
     if (reveal_prices(*content->kind, *message, open)) fields = event_to_json(make_event(*message));
   }
 }

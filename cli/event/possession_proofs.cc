@@ -2,7 +2,6 @@
 
 #include <absl/strings/str_join.h>
 
-#include <memory>
 #include <vector>
 
 #include "cli/event/proposal.h"
@@ -35,8 +34,7 @@ Result<void> add_key_proofs(const EventSession& session, const ProofSources& sou
   if (session.arguments.proposal.motion.empty() && !motion.empty() && session.status &&
       event_of_motion(session, motion) == event_to_json(draft.event))
     return {};
-  const std::unique_ptr<google::protobuf::Message> proven(content.message->New());
-  proven->CopyFrom(*content.message);
+  const auto proven = content.copy();
   std::vector<std::string> unproven;
   for (const NewKey& key : keys) {
     if (const auto file = sources.key_files.find(to_hex(key.public_key)); file != sources.key_files.end()) {

@@ -1,6 +1,5 @@
 #include "cli/home/pending_envelopes.h"
 
-#include <memory>
 #include <system_error>
 
 #include "cli/home/files.h"
@@ -22,8 +21,7 @@ std::filesystem::path PendingEnvelopes::file_of(const SignedBytes& envelope) con
   for (v1::Event& event : *content.mutable_events()) {
     const auto opened = open_event(event);
     if (ignored_ == nullptr || !opened || opened->kind->type != ignored_->containing_type()) continue;
-    const std::unique_ptr<google::protobuf::Message> message(opened->message->New());
-    message->CopyFrom(*opened->message);
+    const auto message = opened->copy();
     message->GetReflection()->ClearField(message.get(), ignored_);
     event = make_event(*message);
   }

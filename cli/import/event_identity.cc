@@ -34,10 +34,7 @@ v1::Event clear_defaulted_fields(const v1::Event& event, const IsLeftOut& is_lef
     const bool has_default =
         field_option(field).default_() != v1::FieldOption::NOTHING || prepare::is_day_of_step(field);
     if (!has_default || !is_left_out(field)) continue;
-    if (!message) {
-      message.reset(content->message->New());
-      message->CopyFrom(*content->message);
-    }
+    if (!message) message = content->copy();
     message->GetReflection()->ClearField(message.get(), &field);
   }
   return message ? make_event(*message) : event;

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <memory>
 #include <optional>
 #include <utility>
 
@@ -109,8 +108,7 @@ class ActionFinder {
   }
 
   [[nodiscard]] bool could_be_accepted(const EventContent& event, const json::object& in_key) const {
-    const std::unique_ptr<google::protobuf::Message> tried(event.message->New());
-    tried->CopyFrom(*event.message);
+    const auto tried = event.copy();
     fill_with_placeholders(*tried, now_);
     // Goods that are on hold can be held again only with a measurement.
     if (auto* hold = dynamic_cast<v1::ReceiptHold*>(tried.get())) {

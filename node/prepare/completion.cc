@@ -265,8 +265,7 @@ bool is_day_of_step(const FieldDescriptor& field) {
 v1::Event Completed::undated() const {
   if (!filled.contains("ship_date") && !filled.contains("receipt_date")) return event;
   const EventContent content = open_event(event).value();
-  const std::unique_ptr<Message> message(content.message->New());
-  message->CopyFrom(*content.message);
+  const auto message = content.copy();
   for (int index = 0; index < content.kind->type->field_count(); ++index)
     if (const FieldDescriptor* field = content.kind->type->field(index); is_day_of_step(*field))
       message->GetReflection()->ClearField(message.get(), field);
@@ -294,10 +293,7 @@ Completed complete(const StateReader& state, TimeMs ledger_time, const Office& o
         field_option(field).default_() != v1::FieldOption::NOTHING || (office.happens_today && is_day_of_step(field));
     if (!has_default || !is_omitted(*content->message, field, typed)) continue;
     const std::string name = json_name(field);
-    if (!message) {
-      message.reset(content->message->New());
-      message->CopyFrom(*content->message);
-    }
+    if (!message) message = content->copy();
     json::value value = completion.value_of(field, *message);
     if (value.is_null() || !message_from_json({{name, value}}, *message)) continue;
     completed.filled[name] = std::move(value);

@@ -1,7 +1,6 @@
 #include "node/prepare/encryption.h"
 
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -372,8 +371,7 @@ Result<Encrypted> encrypt_prices(const EncryptionContext& context, const v1::Eve
     return fail(Reason::VALUE_NOT_ENCRYPTED, plaintext, "the event has both a plaintext value and an encrypted value",
                 "Give only one of them.");
 
-  const std::unique_ptr<google::protobuf::Message> message(content.message->New());
-  message->CopyFrom(*content.message);
+  const auto message = content.copy();
   clear_prices(kind, *message);
   if (kind.encrypted_value_field == nullptr) {
     TRY_ASSIGN(std::string dropped, dropped_price(context, event, content));

@@ -102,6 +102,12 @@ Result<EventContent> unpack(const google::protobuf::Any& packed) {
 
 }  // namespace
 
+std::unique_ptr<Message> EventContent::copy() const {
+  std::unique_ptr<Message> copied(message->New());
+  copied->CopyFrom(*message);
+  return copied;
+}
+
 Result<EventContent> open_event(const v1::Event& event) {
   if (event.has_other()) return unpack(event.other());
   const FieldDescriptor* field = field_of(event);

@@ -22,6 +22,9 @@ struct EventContent {
   const EventKind* kind{};
   const google::protobuf::Message* message{};
   std::unique_ptr<google::protobuf::Message> unpacked;  ///< owns `message` if the event was packed
+
+  /// Returns a copy of the message, which the caller can change and pass to make_event().
+  [[nodiscard]] std::unique_ptr<google::protobuf::Message> copy() const;
 };
 
 /// Returns the kind and message of an event. Fails with MISSING_FIELD if no kind is set, and with NOT_YET_IN_FORCE if

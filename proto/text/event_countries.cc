@@ -33,10 +33,7 @@ std::string normalize_countries(const ParticipantNames& participants, v1::Event&
     const std::string typed = reflection.GetString(*content->message, field);
     const auto country = participants.contains(typed) ? std::nullopt : country_of(typed, participants);
     if (!country || country->code == typed || (!country->member_state.empty() && !names_partner(*field))) continue;
-    if (!changed) {
-      changed.reset(content->message->New());
-      changed->CopyFrom(*content->message);
-    }
+    if (!changed) changed = content->copy();
     reflection.SetString(changed.get(), field, country->code);
     if (notice.empty()) notice = representation_notice(*country, participants);
   }

@@ -7,7 +7,6 @@
 #include <array>
 #include <cstdint>
 #include <limits>
-#include <memory>
 #include <optional>
 #include <utility>
 
@@ -156,8 +155,7 @@ bool resolve_sources(const StateReader& state, NumberResolver& resolver, Event& 
 }
 
 v1::Event with_number(const EventContent& event, const std::string& number) {
-  const std::unique_ptr<google::protobuf::Message> changed(event.message->New());
-  changed->CopyFrom(*event.message);
+  const auto changed = event.copy();
   changed->GetReflection()->SetString(changed.get(), event.kind->type->FindFieldByName("number"), number);
   return make_event(*changed);
 }

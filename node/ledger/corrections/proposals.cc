@@ -97,10 +97,7 @@ std::string cause_of(const Message& event) {
 std::unique_ptr<Message> proposal_in(const v1::CorrectionRecord& correction) {
   v1::Event event;
   KIMBERLITE_ASSERT(event.ParseFromString(correction.event()), "a pending correction has its event");
-  const EventContent content = open_event(event).value();
-  std::unique_ptr<Message> message(content.message->New());
-  message->CopyFrom(*content.message);
-  return message;
+  return open_event(event).value().copy();
 }
 
 void add_signature(const Context& context, v1::CorrectionRecord& correction) {

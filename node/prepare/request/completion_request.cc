@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <map>
-#include <memory>
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
@@ -48,14 +47,8 @@ std::string typed_path(const EventKind& kind, const std::string& field) {
   return json_field_path("events[0]." + kind.path + "." + field);
 }
 
-std::unique_ptr<google::protobuf::Message> copy_of(const EventContent& event) {
-  std::unique_ptr<google::protobuf::Message> message(event.message->New());
-  message->CopyFrom(*event.message);
-  return message;
-}
-
 v1::Event event_without_prices(const EventContent& event) {
-  const auto message = copy_of(event);
+  const auto message = event.copy();
   clear_prices(*event.kind, *message);
   return make_event(*message);
 }
@@ -362,7 +355,7 @@ class RequestCompleter {
     const auto content = open_event(*one.event);
     const auto resolved = open_event(completed);
     if (!is_confidential_ || !content || !resolved) return find_on_ledger(state, *one.event, party_, one.typed);
-    const auto revealed = copy_of(*content);
+    const auto revealed = content->copy();
     reveal_prices(*content->kind, *revealed, records_.opener_for(required_record_key(*resolved)));
     return find_on_ledger(state, make_event(*revealed), party_, one.typed);
   }

@@ -2,8 +2,6 @@
 
 #include <google/protobuf/message.h>
 
-#include <memory>
-
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/recording.pb.h"
 #include "node/facts/rules_view.h"
@@ -45,8 +43,7 @@ std::string late_cause_of(const v1::Event& event) {
 
 void set_late_cause(v1::Event& event, const std::string& cause) {
   const auto content = open_event(event);
-  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
-  message->CopyFrom(*content->message);
+  const auto message = content->copy();
   message->GetReflection()->SetString(message.get(), late_cause_field(content), cause);
   event = make_event(*message);
 }

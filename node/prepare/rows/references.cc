@@ -2,7 +2,6 @@
 
 #include <google/protobuf/message.h>
 
-#include <memory>
 #include <vector>
 
 #include "kimberlite/v1/options.pb.h"
@@ -42,8 +41,7 @@ std::string number_key(std::string_view id) {
 v1::Event with_references(const v1::Event& event, const std::function<std::string(const std::string&)>& replace) {
   const auto content = open_event(event);
   if (!content) return event;
-  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
-  message->CopyFrom(*content->message);
+  const auto message = content->copy();
   replace_references(*message, replace);
   return make_event(*message);
 }
