@@ -194,8 +194,7 @@ Result<void> add_confidential_options(ImportOptions& options, const Context& con
   const SeedFetcher fetch_seeds = [values](const std::string& party,
                                            std::span<const v1::CertificateRecord> certificates) {
     values->read_as_signer(party);
-    for (const v1::CertificateRecord& certificate : certificates) values->prefetch_seeds(certificate);
-    for (const v1::CertificateRecord& certificate : certificates) values->fetch_seeds(certificate);
+    values->fetch_seeds(certificates);
   };
   const RemoteState::Fetch prove = proven_records(config, genesis, context.timeout_ms());
   options.confidential = {open, fetch_seeds, is_dry_run ? nullptr : prove, context.options.home, !is_dry_run};

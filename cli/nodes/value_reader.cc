@@ -7,6 +7,7 @@
 #include <chrono>
 #include <set>
 #include <sstream>
+#include <thread>
 #include <tuple>
 #include <utility>
 
@@ -24,6 +25,8 @@
 
 namespace kimberlite::cli {
 namespace {
+
+constexpr unsigned kOpeningThreadsMax = 8;
 
 /// Returns the party's key file that reads most values without a prompt, or an empty path if it has none.
 std::filesystem::path key_for_opening(const std::filesystem::path& folder) {
@@ -240,6 +243,30 @@ void ValueReader::fetch_seeds(const v1::CertificateRecord& certificate) {
   });
   seek_as_sides(certificate, certificate.number(), wanted);
   for (const v1::ConfidentialValue* value : wanted) finding_of(value->commitment()).sought_in = reader_changes_;
+}
+
+void ValueReader::fetch_seeds(std::span<const v1::CertificateRecord> certificates) {
+  if (!is_confidential_) return;
+  if (readers().size() == 1)
+    if (const std::optional<Keyring>& keyring = source_of(readers().front()).keyring; keyring && !keyring->empty())
+      open_in_parallel(*keyring, certificates);
+  for (const v1::CertificateRecord& certificate : certificates) prefetch_seeds(certificate);
+  for (const v1::CertificateRecord& certificate : certificates) fetch_seeds(certificate);
+}
+
+void ValueReader::open_in_parallel(const Keyring& keyring, std::span<const v1::CertificateRecord> certificates) {
+  const std::size_t threads = std::clamp(std::thread::hardware_concurrency(), 1U, kOpeningThreadsMax);
+  std::vector<std::optional<OpenedValue>> opened(certificates.size());
+  const auto open_share = [&](std::size_t first) {
+    for (std::size_t at = first; at < certificates.size(); at += threads)
+      opened[at] = keyring.open(certificates[at].declared_value());
+  };
+  std::vector<std::jthread> workers;
+  for (std::size_t first = 1; first < threads; ++first) workers.emplace_back(open_share, first);
+  open_share(0);
+  workers.clear();
+  for (std::size_t at = 0; at < certificates.size(); ++at)
+    remember(certificates[at].declared_value(), std::move(opened[at]));
 }
 
 void ValueReader::fetch_seeds(const v1::CorrectionRecord& correction) {

@@ -11,6 +11,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -64,6 +65,8 @@ class ValueReader {
 
   /// Looks for the seeds of all values of the certificate. A node that fails to respond is not asked again.
   void fetch_seeds(const v1::CertificateRecord& certificate);
+  /// Does the same for many certificates, on several threads and with many requests in flight.
+  void fetch_seeds(std::span<const v1::CertificateRecord> certificates);
   /// Looks for the seeds of the values before and after a correction. Only a government gets them from its node.
   void fetch_seeds(const v1::CorrectionRecord& correction);
   /// Announces a later call of fetch_seeds(), so that the requests for many certificates can be in flight together.
@@ -114,6 +117,8 @@ class ValueReader {
   void seek_by_number(const v1::ConfidentialValue& value);
   /// Opens a value with a remembered seed or with the secrets that all readers of the home folder share.
   std::optional<OpenedValue> open_locally(const v1::ConfidentialValue& value);
+  /// Opens the certificates' declared values with the keyring, on several threads.
+  void open_in_parallel(const Keyring& keyring, std::span<const v1::CertificateRecord> certificates);
   /// Remembers the result of opening a value, if there is one, and returns it.
   std::optional<OpenedValue> remember(const v1::ConfidentialValue& value, std::optional<OpenedValue> opened);
   Finding& finding_of(const std::string& commitment);
