@@ -44,7 +44,7 @@ class FailedSheet {
   std::string write() {
     for (std::size_t at = 0; at < table_.rows.size(); ++at) add_if_failed(at);
     if (reading_.kind == SheetKind::kStatistics) name_periods();
-    for (std::size_t at = 0; at < columns_.all().size(); ++at) mark_ambiguous_cells(at);
+    for (std::size_t at = 0; at < columns_.size(); ++at) mark_ambiguous_cells(at);
     std::vector<std::string> names = table_.names;
     const std::size_t column = problem_column(names);
     if (column == names.size()) names.emplace_back(kProblemKey);
@@ -78,14 +78,13 @@ class FailedSheet {
     const bool continues = reading_.kind == SheetKind::kRegister && first_line_of(row) != row.line;
     const bool has_failed = problems_.contains(first_line_of(row));
     std::vector<std::string> cells(has_failed ? std::max(row.cells.size(), table_.names.size()) : 0);
-    for (std::size_t at = 0; at < std::max(cells.size(), columns_.all().size()); ++at) {
-      const bool is_read =
-          at < columns_.all().size() && (is_value_key(columns_.all()[at].key) || columns_.all()[at].field != nullptr);
+    for (std::size_t at = 0; at < std::max(cells.size(), columns_.size()); ++at) {
+      const bool is_read = at < columns_.size() && (is_value_key(columns_[at].key) || columns_[at].field != nullptr);
       std::string cell = is_read ? columns_.value_or_above(row, at) : cell_text(row, at);
       if (!has_failed) continue;
       if (continues && (row.is_merged(at) || cell_text(row, at).empty()))
         cell.clear();
-      else if (is_read && can_sum(columns_.all()[at].field) &&
+      else if (is_read && can_sum(columns_[at].field) &&
                (is_shared_with_above(index, at) || is_shared_with_above(index + 1, at)))
         cell.insert(0, kOpenMark);
       if (at == columns_.number() && incomplete_.contains(row.line))
@@ -109,7 +108,7 @@ class FailedSheet {
 
   /// Marks the cells that were ambiguous in the original, if the other cells of the new file would resolve them.
   void mark_ambiguous_cells(std::size_t column) {
-    const auto* field = columns_.all()[column].field;
+    const auto* field = columns_[column].field;
     if (field == nullptr || field->message_type() != nullptr) return;
     FileNotationLearner all;
     for (const auto& [source, cells] : rows_) all.add(*field, cells[column]);

@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "node/registers/company_details.h"
 #include "node/registers/value_marks.h"
@@ -62,6 +63,11 @@ struct ImportLine {
   bool has_generated_keys = false;   ///< whether the import added keys to the admission in `event`
   /// Whether this is the second event of its row: the cert.ship after a cert.issue with the same `number`.
   bool follows = false;
+
+  /// Sets `fault`, unless an earlier cell has set it. REQUIRES: `event` is not parsed yet.
+  void keep_first(std::optional<Error> error) {
+    if (!fault) fault = std::move(error);
+  }
 };
 
 /// Sets the line's fault, and replaces its event with the event's fields, so that reports can still name the

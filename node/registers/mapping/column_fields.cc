@@ -34,6 +34,12 @@ const google::protobuf::FieldDescriptor* own_field(const EventKind& event, std::
 
 }  // namespace
 
+std::int64_t figure_in(const google::protobuf::Message& message, const google::protobuf::FieldDescriptor& field) {
+  using Field = google::protobuf::FieldDescriptor;
+  if (field.cpp_type() == Field::CPPTYPE_INT64) return message.GetReflection()->GetInt64(message, &field);
+  return field.cpp_type() == Field::CPPTYPE_UINT32 ? message.GetReflection()->GetUInt32(message, &field) : 0;
+}
+
 bool records_printed_certificates(std::string_view event, std::uint32_t rules_version) {
   return event == kReceiptEvent && has_feature(rules_version, RulesFeature::kUnconnectedParticipants);
 }

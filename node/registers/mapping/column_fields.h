@@ -8,9 +8,11 @@
 // - Company keys hold names and addresses, which stay at the office.
 #pragma once
 
-#include <google/protobuf/descriptor.h>
+#include <google/protobuf/message.h>
+
 #include <array>
 #include <cstdint>
+#include <ranges>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,6 +39,13 @@ inline constexpr std::string_view kDrawnKey = "source_carats";
 inline constexpr std::string_view kDeclaredPrefix = "declared_";
 /// The HS subheadings of rough diamonds.
 inline constexpr std::array<std::string_view, 3> kRoughCodes{"710210", "710221", "710231"};
+
+/// Returns the fields of a message type, in the order of the schema.
+inline auto fields_in(const google::protobuf::Descriptor& type) {
+  return std::views::iota(0, type.field_count()) | std::views::transform([&type](int at) { return type.field(at); });
+}
+/// Returns the value of a field that holds an amount or a count, and 0 for any other field.
+std::int64_t figure_in(const google::protobuf::Message& message, const google::protobuf::FieldDescriptor& field);
 
 /// Returns true if a register of this event can record printed certificates under this rules version.
 bool records_printed_certificates(std::string_view event, std::uint32_t rules_version);

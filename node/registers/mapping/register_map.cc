@@ -215,7 +215,7 @@ std::vector<std::string> column_keys(std::string_view event, std::uint32_t rules
   if (is_statistics_event(event)) {
     keys = statistics_keys();
   } else if (event == kWriteOffEvent) {
-    keys = write_off_keys();
+    keys.assign(kWriteOffKeys.begin(), kWriteOffKeys.end());
   } else if (!event.empty()) {
     const EventKind& kind = *event_kind_named(event);
     for (int index = 0; index < kind.type->field_count(); ++index) {

@@ -132,7 +132,7 @@ Result<json::value> value_of_cell(const FieldDescriptor* field, std::string_view
   return list;
 }
 
-std::optional<Error> store_cell(const FieldDescriptor* field, std::string_view cell, const std::string& name,
+std::optional<Error> store_cell(const FieldDescriptor* field, std::string_view cell, std::string_view name,
                                 json::object& fields) {
   auto value = value_of_cell(field, cell);
   if (!value) return value.error();
@@ -186,6 +186,11 @@ void parse_line_event(ImportLine& line, const Notations& notations, FilledFieldS
     *line.event = make_event(*message);
   }
   field_sets.record_names(line);
+}
+
+Error not_utf8_error(std::string_view field) {
+  return {Reason::NOT_UTF8, field, "the cell is not valid UTF-8",
+          "Save the file as \"CSV UTF-8\", or name its encoding, as in --encoding windows-1252."};
 }
 
 }  // namespace kimberlite::registers

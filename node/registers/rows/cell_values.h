@@ -41,7 +41,10 @@ Result<boost::json::value> value_of_cell(const google::protobuf::FieldDescriptor
 
 /// Stores the value_of_cell() in `fields` under `name`. Returns its error, or one for a malformed HS code or source.
 std::optional<Error> store_cell(const google::protobuf::FieldDescriptor* field, std::string_view cell,
-                                const std::string& name, boost::json::object& fields);
+                                std::string_view name, boost::json::object& fields);
+
+/// Returns the error for a cell that is not UTF-8.
+Error not_utf8_error(std::string_view field);
 
 /// Returns the names of the values that a user can choose.
 std::vector<std::string> choices_of(const google::protobuf::EnumDescriptor& type);

@@ -11,11 +11,9 @@
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
-#include "node/registers/rows/event_sheet.h"
 #include "node/registers/rows/origin_cells.h"
 #include "node/registers/rows/row_marks.h"
 #include "node/registers/rows/same_certificate.h"
-#include "node/registers/rows/stated_details.h"
 #include "node/registers/stock/allocated_rows.h"
 #include "proto/base/decimal.h"
 #include "proto/base/formats.h"
@@ -26,28 +24,14 @@
 
 namespace kimberlite::registers {
 
-struct CertificateRows::RowFields {
-  Draft draft;
-  std::array<CompanyCell, 2> companies{{{.key = "exporter_trader"}, {.key = "importer_trader"}}};
-  bool continues{};  ///< whether the row is a further row of its certificate
-
-  void keep_first(std::optional<Error> fault) {
-    if (!draft.line.fault) draft.line.fault = std::move(fault);
-  }
-};
-
-CertificateRows::CertificateRows(RegisterColumns& columns, const ReadingOptions& options, SheetReading& reading)
-    : columns_(columns),
-      participants_(options.participants),
-      reading_(reading),
-      event_(*event_kind_named(reading.map.event)),
-      companies_(options, reading),
-      parts_(columns) {
+CertificateRows::CertificateRows(RegisterColumns& columns, CompanyCells& companies,
+                                 const ParticipantNames& participants, SheetReading& reading)
+    : columns_(columns), companies_(companies), participants_(participants), reading_(reading) {
   if (records_printed_certificates(event_.name, reading.rules_version)) printed_rows_.emplace(reading.map);
-  for (std::size_t at = 0; at < columns.all().size(); ++at) {
-    if (!is_value_key(columns.all()[at].key)) continue;
-    Input& input = input_of(columns.all()[at].key);
-    input.column.label = columns.all()[at].label;
+  for (std::size_t at = 0; at < columns.size(); ++at) {
+    if (!is_value_key(columns[at].key)) continue;
+    Input& input = input_of(columns[at].key);
+    input.column.label = columns[at].label;
     input.places.push_back(at);
   }
   for (const auto& [key, text] : reading.map.defaults)
@@ -119,7 +103,7 @@ void CertificateRows::join(Draft& draft, Row row) {
   join_rows(draft.line, std::move(next.line), event_, has_own_weight && draft.printed.event, field_sets_);
 }
 
-ImportLine CertificateRows::finish(Draft draft, std::map<std::uint64_t, ImportLine>& shipments) {
+ImportLine CertificateRows::finish(Draft& draft, std::map<std::uint64_t, ImportLine>& shipments) {
   ImportLine& line = draft.line;
   for (const Input& input : inputs_) {
     if (!line.event || input.is_printed || is_part_key(input.column.key) || !is_measurement(input.column.field))
@@ -151,37 +135,49 @@ ImportLine CertificateRows::finish(Draft draft, std::map<std::uint64_t, ImportLi
 
 /// Reads one row. `first` has the certificate's earlier rows, or is null.
 CertificateRows::Draft CertificateRows::read(Row& row, const Draft* first) {
-  RowFields fields{.continues = first != nullptr};
-  ImportLine& line = fields.draft.line;
+  Draft draft;
+  ImportLine& line = draft.line;
   line.number = line.last = row.line;
   line.fields["action"] = reading_.map.event;
-  line.fault = check_row_width(row, columns_.all().size());
-  fields.keep_first(mark_fault(row, columns_));
+  line.fault = row_fault(row, columns_);
+  const bool has_above = first != nullptr && first->line.event;
+  const auto& above = has_above ? first->line.event->certificate_issue() : v1::CertificateIssue::default_instance();
   // What "mixed" means depends on the basis, which a further row may omit.
-  if (first != nullptr && first->line.event && first->line.event->certificate_issue().basis() == v1::BASIS_REEXPORT)
-    line.fields["basis"] = "reexport";
-  for (const Input& input : inputs_) read_input(input, row, fields);
-  const bool has_destination = first != nullptr && first->line.event;
-  read_companies(
-      fields, has_destination ? first->line.event->certificate_issue().importer() : text_at(line.fields, "importer"));
-  if (const auto parts = read_parts(row, fields, first); !parts) fields.keep_first(parts.error());
+  if (above.basis() == v1::BASIS_REEXPORT) line.fields["basis"] = "reexport";
+  std::array<CompanyCell, 2> companies{{{.key = "exporter_trader"}, {.key = "importer_trader"}}};
+  for (const Input& input : inputs_) {
+    const std::string& key = input.column.key;
+    std::string cell = text_of(input, row, draft, first != nullptr);
+    CompanyCell& company = companies.at(key.starts_with("exporter") ? 0 : 1);
+    if (is_trader_key(key))
+      company.text = std::move(cell);
+    else if (is_company_key(key))
+      (key.ends_with("name") ? company.details.name : company.details.address) = std::move(cell);
+    else if (!cell.empty())
+      line.keep_first(read_value(input, std::move(cell), draft));
+  }
+  const std::string destination = has_above ? above.importer() : text_at(line.fields, "importer");
+  for (CompanyCell& company : companies) read_company(company, destination, draft);
+  if (const auto parts = read_parts(row, draft, above); !parts) line.keep_first(parts.error());
   if (!line.fields.contains(kNumberKey) && first == nullptr)
-    fields.keep_first(Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey), "the row has no certificate number",
-                            "Enter the number, such as BW-0002601."});
-  fields.keep_first(companies_.name_in_causes(line.fields));
+    line.keep_first(Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey), "the row has no certificate number",
+                          "Enter the number, such as BW-0002601."});
+  line.keep_first(companies_.name_in_causes(line.fields));
   // The row says that there is no such trader, which may differ from a certificate that is already issued.
   for (const Input& input : inputs_)
     if (is_trader_key(input.name) && event_.name == kIssueEvent) line.fields.emplace(input.name, "");
   read_line_metadata(line);
-  read_printed(fields);
+  read_printed(draft);
   if (!line.fault) read_event(line);
-  return std::move(fields.draft);
+  return draft;
 }
 
-void CertificateRows::read_input(const Input& input, const Row& row, RowFields& fields) {
+/// Returns the text of the input's cells, or else its default, and records its mark. Returns "" if the row has nothing
+/// to read for it. `continues` is true for a further row of a certificate.
+std::string CertificateRows::text_of(const Input& input, const Row& row, Draft& draft, bool continues) {
   const std::string& key = input.column.key;
-  const boost::json::object& own = fields.draft.line.fields;
-  ValueMarks& marks = input.is_printed ? fields.draft.printed_marks : fields.draft.marks;
+  const boost::json::object& own = draft.line.fields;
+  ValueMarks& marks = input.is_printed ? draft.printed_marks : draft.marks;
   std::string cell;
   for (const std::size_t at : input.places) {
     const std::string more = columns_.value_or_above(row, at);
@@ -189,43 +185,33 @@ void CertificateRows::read_input(const Input& input, const Row& row, RowFields& 
     if (more.empty() || (more == "-" && (!cell.empty() || key == kSourcesKey))) continue;
     if (key == kOriginKey && !cell.empty() && normalized_words(more) == "n a") continue;
     if (key == kOriginKey && cell.size() > 2 && cell != to_upper_ascii(cell) && to_upper_ascii(more) == "NA")
-      fields.keep_first(Error{Reason::FIELD_OUT_OF_RANGE, key,
-                              "beside a full name, \"NA\" may mean Namibia or \"not applicable\"",
-                              "Write Namibia, or leave the cell empty."});
+      draft.line.keep_first(Error{Reason::FIELD_OUT_OF_RANGE, key,
+                                  "beside a full name, \"NA\" may mean Namibia or \"not applicable\"",
+                                  "Write Namibia, or leave the cell empty."});
     cell.append(cell.empty() ? "" : "\n").append(more);
     if (const auto mark = columns_.mark_of(row, at)) marks.emplace(input.name, *mark);
   }
-  if (is_part_key(key)) return;
-  if (cell.empty()) {
-    const bool has_sources = own.contains(kSourcesKey);
-    // A further row takes its other values from the first row, and a re-export takes its origins from its sources.
-    if (fields.continues ? key != "hs" || (!own.contains("carats") && !own.contains("usd"))
-                         : has_sources && input.name == kOriginKey)
-      return;
-    const bool is_reexport = has_sources && key == "basis";
-    cell = is_reexport ? "reexport" : input.default_text;
-    if (cell.empty()) return;
-    marks.emplace(input.name, is_reexport ? ValueMark::kDerived : ValueMark::kDefault);
-  }
-  if (is_trader_key(key) || is_company_key(key)) {
-    CompanyCell& company = fields.companies.at(key.starts_with("exporter") ? 0 : 1);
-    (is_trader_key(key)      ? company.text
-     : key.ends_with("name") ? company.details.name
-                             : company.details.address) = std::move(cell);
-  } else {
-    ImportLine& own_line = is_shipment_key(event_.name, key) ? fields.draft.shipment : fields.draft.line;
-    fields.keep_first(
-        read_value(input, std::move(cell), (input.is_printed ? fields.draft.printed : own_line).fields, marks));
-  }
+  if (is_part_key(key)) return {};
+  if (!cell.empty()) return cell;
+  const bool has_sources = own.contains(kSourcesKey);
+  // A further row takes its other values from the first row, and a re-export takes its origins from its sources.
+  if (continues ? key != "hs" || (!own.contains("carats") && !own.contains("usd"))
+                : has_sources && input.name == kOriginKey)
+    return {};
+  const bool is_reexport = has_sources && key == "basis";
+  cell = is_reexport ? "reexport" : input.default_text;
+  if (!cell.empty()) marks.emplace(input.name, is_reexport ? ValueMark::kDerived : ValueMark::kDefault);
+  return cell;
 }
 
-std::optional<Error> CertificateRows::read_value(const Input& input, std::string cell, boost::json::object& fields,
-                                                 ValueMarks& marks) {
+std::optional<Error> CertificateRows::read_value(const Input& input, std::string cell, Draft& draft) {
   const ReadColumn& column = input.column;
+  ImportLine& own = is_shipment_key(event_.name, column.key) ? draft.shipment : draft.line;
+  boost::json::object& fields = (input.is_printed ? draft.printed : own).fields;
   if (!is_utf8(cell)) return not_utf8_error(column.key);
   if (input.lists_origins)
     return read_origin_cell(cell, input.is_printed ? *event_kind_named(kRecordEvent) : event_, participants_, reading_,
-                            fields, marks);
+                            fields, input.is_printed ? draft.printed_marks : draft.marks);
   if (column.field != nullptr && column.field->enum_type() != nullptr) cell = english_choice(*column.field, cell);
   if (auto fault = store_cell(column.field, cell, input.name, fields)) return fault;
   return code_fault(column, cell);
@@ -245,45 +231,39 @@ std::optional<Error> CertificateRows::code_fault(const ReadColumn& column, const
                      : Explanation(quoted_excerpt(words) + " precedes the certificate number", "Remove that text.")};
   }
   if (column.key == kOriginKey && parse_origin_cell(cell, participants_, reading_.map.values).codes.size() != 1)
-    return unknown_value(column, cell, "unknown_country", reading_);
+    return unknown_value(column.key, cell, "unknown_country", reading_);
   if (option.form() == v1::FieldOption::CODE && !known_country_of(cell, participants_))
-    return unknown_value(column, cell, "unknown_country", reading_);
+    return unknown_value(column.key, cell, "unknown_country", reading_);
   if (option.form() == v1::FieldOption::HOLDER && !is_holder_code(normalize_code(option, cell)))
-    return unknown_value(column, cell, "unknown_code", reading_);
+    return unknown_value(column.key, cell, "unknown_code", reading_);
   if (const auto* type = column.field->enum_type(); type != nullptr && enum_value_named(*type, cell) == nullptr)
     return unknown_choice(column.key, cell, choices_of(*type), reading_);
   return std::nullopt;
 }
 
-void CertificateRows::read_companies(RowFields& fields, const std::string& destination) {
-  for (CompanyCell& cell : fields.companies) {
-    if (cell.text.empty() && cell.details == CompanyDetails()) continue;
-    const std::string key = cell.key;
-    const bool is_printed = is_printed_key(event_.name, key);
-    cell.is_optional = is_printed && !(can_record() && key == "importer_trader");
-    ResolvedCompany company = companies_.resolve(event_, std::move(cell), destination);
-    ImportLine& line = is_printed ? fields.draft.printed : fields.draft.line;
-    if (!company.pseudonym.empty()) line.fields[key] = company.pseudonym;
-    if (company.mark) (is_printed ? fields.draft.printed_marks : fields.draft.marks).emplace(key, *company.mark);
-    if (company.foreign_party != CompanyDetails()) fields.draft.foreign_party = std::move(company.foreign_party);
-    // Without a list of companies, a name matters only if the certificate must be recorded.
-    if (company.fault && is_printed && can_record() && key == "importer_trader" && companies_.companies().empty())
-      line.fault = std::move(company.fault);
-    else
-      fields.keep_first(std::move(company.fault));
-  }
+void CertificateRows::read_company(CompanyCell& cell, const std::string& destination, Draft& draft) {
+  if (cell.text.empty() && cell.details == CompanyDetails()) return;
+  const bool is_printed = is_printed_key(event_.name, cell.key);
+  const bool is_recorded = is_printed && can_record() && cell.key == "importer_trader";
+  cell.is_optional = is_printed && !is_recorded;
+  auto fault = is_printed ? companies_.resolve(event_, cell, destination, draft.printed.fields, draft.printed_marks)
+                          : companies_.resolve(event_, cell, destination, draft.line.fields, draft.marks);
+  if (cell.details != CompanyDetails()) draft.foreign_party = std::move(cell.details);
+  // Without a list of companies, a name matters only if the certificate must be recorded.
+  (fault && is_recorded && companies_.companies().empty() ? draft.printed : draft.line).keep_first(fault);
 }
 
-Result<void> CertificateRows::read_parts(const Row& row, RowFields& fields, const Draft* first) {
-  boost::json::object& own = fields.draft.line.fields;
+/// `above` has the certificate's earlier rows, and is empty for its first row.
+Result<void> CertificateRows::read_parts(const Row& row, Draft& draft, const v1::CertificateIssue& above) {
+  boost::json::object& own = draft.line.fields;
   const auto derive = [&](std::string_view key, std::int64_t hundredths) {
     if (!reading_.map.has_key(key) && !is_printed_key(event_.name, key) &&
         own.emplace(key, format_hundredths(hundredths)).second)
-      fields.draft.marks.emplace(key, ValueMark::kDerived);
+      draft.marks.emplace(key, ValueMark::kDerived);
   };
   TRY_ASSIGN(PartColumns::Goods goods, parts_.goods_of(row));
   if (!goods.entries.empty()) {
-    boost::json::object& target = is_printed_key(event_.name, "hs") ? fields.draft.printed.fields : own;
+    boost::json::object& target = is_printed_key(event_.name, "hs") ? draft.printed.fields : own;
     if (!target.emplace("hs", std::move(goods.entries)).second)
       return fail(Reason::BAD_REQUEST, "hs", "the row has both an HS code and figures in the columns of each code",
                   "Keep only one of the two.");
@@ -296,26 +276,25 @@ Result<void> CertificateRows::read_parts(const Row& row, RowFields& fields, cons
   });
   if (drawn == 0 || has_other_weight) return {};
   derive("carats", drawn);
-  if (first != nullptr && first->line.event && first->line.event->certificate_issue().hs_lines_size() == 1)
-    own.emplace("hs", boost::json::array{
-                          boost::json::object{{"hs", first->line.event->certificate_issue().hs_lines(0).code()}}});
+  if (above.hs_lines_size() == 1)
+    own.emplace("hs", boost::json::array{boost::json::object{{"hs", above.hs_lines(0).code()}}});
   return {};
 }
 
 /// Sets what the row states about its certificate, and the event that records a printed one.
-void CertificateRows::read_printed(RowFields& fields) {
-  ImportLine& line = fields.draft.line;
-  ImportLine& printed = fields.draft.printed;
+void CertificateRows::read_printed(Draft& draft) {
+  ImportLine& line = draft.line;
+  ImportLine& printed = draft.printed;
   if (!printed.fields.empty() && !line.fault) {
     // A default completes the certificates that must be recorded, and says nothing about the others.
     boost::json::object cells = printed.fields;
-    for (const auto& [name, mark] : fields.draft.printed_marks) {
+    for (const auto& [name, mark] : draft.printed_marks) {
       if (mark != ValueMark::kDefault) continue;
       cells.erase(name == kOriginKey ? "origins" : name);
       if (name == kOriginKey) cells.erase("unknown_origin");
     }
     if (auto stated = parse_stated(std::move(cells), columns_.notations(), participants_)) {
-      fields.draft.stated = *std::move(stated);
+      draft.stated = *std::move(stated);
     } else {
       line.fault = stated.error();
       if (std::string key = std::string(kDeclaredPrefix) + line.fault->field; reading_.map.has_key(key))

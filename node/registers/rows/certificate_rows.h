@@ -21,7 +21,8 @@ namespace kimberlite::registers {
 class CertificateRows {
  public:
   /// REQUIRES: `reading` has the map of a register, and all arguments outlive this object.
-  CertificateRows(RegisterColumns& columns, const ReadingOptions& options, SheetReading& reading);
+  CertificateRows(RegisterColumns& columns, CompanyCells& companies, const ParticipantNames& participants,
+                  SheetReading& reading);
 
   /// The rows of a certificate that have been read so far.
   struct Draft {
@@ -37,13 +38,13 @@ class CertificateRows {
 
   /// Reads a certificate's first row. Call begin() and join() for the rows in file order.
   Draft begin(Row row);
-  /// Clears the totals that a further row only repeats. Call it before join().
+  /// Clears the totals that a further row only repeats.
   void settle_repeats(Draft& draft, Row& row) const;
-  /// Adds a further row of the certificate.
+  /// Adds a further row of the certificate. REQUIRES: settle_repeats() was called for it.
   void join(Draft& draft, Row row);
   /// Returns the line, with an error if its rows leave a measurement empty. If a cert.issue has a date of shipment,
   /// adds its cert.ship to `shipments`, by line number.
-  ImportLine finish(Draft draft, std::map<std::uint64_t, ImportLine>& shipments);
+  ImportLine finish(Draft& draft, std::map<std::uint64_t, ImportLine>& shipments);
 
   /// Returns true if the register has all the columns that recording a printed certificate needs.
   [[nodiscard]] bool can_record() const { return printed_rows_ && !printed_rows_->missing_columns(); }
@@ -58,26 +59,24 @@ class CertificateRows {
     bool is_printed{};
     bool lists_origins{};
   };
-  /// The fields of one row, before they are parsed.
-  struct RowFields;
 
   Input& input_of(const std::string& key);
   Draft read(Row& row, const Draft* first);
-  void read_input(const Input& input, const Row& row, RowFields& fields);
-  std::optional<Error> read_value(const Input& input, std::string cell, boost::json::object& fields, ValueMarks& marks);
+  std::string text_of(const Input& input, const Row& row, Draft& draft, bool continues);
+  std::optional<Error> read_value(const Input& input, std::string cell, Draft& draft);
   std::optional<Error> code_fault(const ReadColumn& column, const std::string& cell);
-  void read_companies(RowFields& fields, const std::string& destination);
-  Result<void> read_parts(const Row& row, RowFields& fields, const Draft* first);
-  void read_printed(RowFields& fields);
+  void read_company(CompanyCell& cell, const std::string& destination, Draft& draft);
+  Result<void> read_parts(const Row& row, Draft& draft, const v1::CertificateIssue& above);
+  void read_printed(Draft& draft);
   void read_shipment(Draft& draft);
   void read_event(ImportLine& line);
 
   RegisterColumns& columns_;
+  CompanyCells& companies_;
   const ParticipantNames& participants_;
   SheetReading& reading_;
-  const EventKind& event_;
-  CompanyCells companies_;
-  PartColumns parts_;
+  const EventKind& event_ = *event_kind_named(reading_.map.event);
+  PartColumns parts_{columns_};
   std::optional<PrintedRows> printed_rows_;  ///< set if the rules can record the rows' printed certificates
   std::vector<Input> inputs_;
   FilledFieldSets field_sets_;

@@ -6,7 +6,7 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "node/registers/mapping/headings.h"
-#include "node/registers/rows/event_sheet.h"
+#include "node/registers/rows/cell_values.h"
 #include "node/registers/sheet/ditto_marks.h"
 #include "proto/base/digits.h"
 #include "proto/base/formats.h"
@@ -31,9 +31,6 @@ bool is_numbered_code(const std::string& text) {
 }
 
 }  // namespace
-
-CompanyCells::CompanyCells(const ReadingOptions& options, SheetReading& reading)
-    : options_(options), reading_(reading) {}
 
 const CompanyNames& CompanyCells::companies() {
   if (companies_) return *companies_;
@@ -72,21 +69,17 @@ std::optional<std::string> CompanyCells::answer_about(const std::string& text) {
   return std::nullopt;
 }
 
-void CompanyCells::resolve_name(const CompanyCell& cell, const std::string& name, bool is_own,
-                                ResolvedCompany& company) {
+/// Returns the pseudonym of the company with this name, or "" if the row can do without it.
+Result<std::string> CompanyCells::resolve_name(const CompanyCell& cell, const std::string& name, bool is_own) {
   const auto named = is_own && !companies().empty() ? pseudonyms_.find(search_key(name)) : pseudonyms_.end();
   const bool is_known = named != pseudonyms_.end();
-  if (is_known && named->second.size() == 1) {
-    company.pseudonym = named->second.front();
-    company.mark = ValueMark::kCompany;
-    return;
-  }
-  if (cell.is_optional && !is_own) return;
+  if (is_known && named->second.size() == 1) return named->second.front();
+  if (cell.is_optional && !is_own) return "";
   if (cell.is_optional && companies().empty()) {
     reading_.notices.insert(
         "Company names are not compared with the certificates' traders, because your office's list of companies is "
         "empty or not available");
-    return;
+    return "";
   }
   boost::json::object values{{"field", cell.key}};
   const std::string_view refused = answer_in(refused_answers_, name);
@@ -103,8 +96,8 @@ void CompanyCells::resolve_name(const CompanyCell& cell, const std::string& name
           (refused.empty() ? "" : "The answer " + quoted_excerpt(refused) + " is not registered, and may be a name. ") +
           "Which registered pseudonym does it stand for? Answer \"none\" if it has none.",
       is_known ? named->second : std::vector<std::string>(), kCompanyQuestionsMax);
-  company.fault = Error{Reason::UNKNOWN_TRADER, cell.key, statement,
-                        "Answer the question about it, or enter its registered pseudonym, such as BW-TRADER-01."};
+  return fail(Reason::UNKNOWN_TRADER, cell.key, statement,
+              "Answer the question about it, or enter its registered pseudonym, such as BW-TRADER-01.");
 }
 
 std::optional<Error> CompanyCells::name_in_causes(const boost::json::object& fields) {
@@ -127,45 +120,47 @@ std::optional<Error> CompanyCells::name_in_causes(const boost::json::object& fie
   return std::nullopt;
 }
 
-ResolvedCompany CompanyCells::resolve(const EventKind& event, CompanyCell cell, const std::string& destination) {
-  ResolvedCompany company;
-  if (!is_utf8(cell.text) || !is_utf8(cell.details.name) || !is_utf8(cell.details.address))
-    return {.fault = not_utf8_error(cell.key)};
-  if (is_ditto_mark(cell.text) || is_ditto_mark(cell.details.name) || is_ditto_mark(cell.details.address))
-    return {.fault = Error{Reason::BAD_REQUEST, cell.key, "a ditto mark has nothing above it to repeat",
-                           "Enter the company."}};
+std::optional<Error> CompanyCells::resolve(const EventKind& event, CompanyCell& cell, const std::string& destination,
+                                           boost::json::object& fields, ValueMarks& marks) {
+  CompanyDetails details = std::exchange(cell.details, {});
+  if (!is_utf8(cell.text) || !is_utf8(details.name) || !is_utf8(details.address)) return not_utf8_error(cell.key);
+  if (is_ditto_mark(cell.text) || is_ditto_mark(details.name) || is_ditto_mark(details.address))
+    return Error{Reason::BAD_REQUEST, cell.key, "a ditto mark has nothing above it to repeat", "Enter the company."};
   const bool is_own = cell.key == "trader" ||
                       (event.option->signed_by() == v1::EventOption::EXPORTING_BODY) == (cell.key == "exporter_trader");
   // The lines below a name are its address, as on a printed certificate.
   const std::size_t end = std::min(cell.text.find('\n'), cell.text.size());
   const std::string text(trimmed(std::string_view(cell.text).substr(0, end)));
   if (const std::string_view rest = trimmed(std::string_view(cell.text).substr(end)); !rest.empty())
-    cell.details.address.insert(0, std::string(rest).append(cell.details.address.empty() ? "" : "\n"));
+    details.address.insert(0, std::string(rest).append(details.address.empty() ? "" : "\n"));
 
   const std::string code = code_of_text(text);
   const bool is_code = (reading_.is_download && is_holder_code(text)) || is_pseudonym(code);
   const bool is_name = !is_code && !text.empty() && text != "-" && code != "NONE" && !is_word(Word::kUnknown, text);
   if (!is_name && end < cell.text.size())
-    return {.fault = Error{Reason::UNKNOWN_TRADER, cell.key, "the cell has further lines below " + quoted_excerpt(text),
-                           "Move names and addresses to columns of their own."}};
+    return Error{Reason::UNKNOWN_TRADER, cell.key, "the cell has further lines below " + quoted_excerpt(text),
+                 "Move names and addresses to columns of their own."};
+  Result<std::string> pseudonym = is_code ? code : "";
+  std::optional<ValueMark> mark;
   if (auto answer = answer_about(text)) {
-    company.pseudonym = *std::move(answer);
-    company.mark = ValueMark::kAnswer;
+    pseudonym = *std::move(answer);
+    mark = ValueMark::kAnswer;
   } else if (is_name) {
     cell.is_optional = cell.is_optional || (!is_own && !is_numbered_code(text) && has_no_traders(destination));
-    resolve_name(cell, text, is_own, company);
-  } else if (is_code) {
-    company.pseudonym = code;
+    pseudonym = resolve_name(cell, text, is_own);
   }
-  const bool is_own_code = is_numbered_code(text) && !company.pseudonym.empty();
-  if (is_name && !is_own_code && company.mark != ValueMark::kCompany && cell.details.name.empty())
-    cell.details.name = text;
-  if (!cell.details.name.empty()) names_of_row_.push_back(cell.details.name);
+  const bool has_pseudonym = pseudonym && !pseudonym->empty();
+  if (has_pseudonym && is_name && !mark) mark = ValueMark::kCompany;
+  if (has_pseudonym) fields[cell.key] = *pseudonym;
+  if (mark) marks.emplace(cell.key, *mark);
+  const bool is_own_code = has_pseudonym && is_numbered_code(text);
+  if (is_name && !is_own_code && mark != ValueMark::kCompany && details.name.empty()) details.name = text;
+  if (!details.name.empty()) names_of_row_.push_back(details.name);
   if (!is_own)
-    company.foreign_party = std::move(cell.details);
-  else if (!company.pseudonym.empty() && cell.details != CompanyDetails())
-    reading_.companies.emplace(company.pseudonym, std::move(cell.details));
-  return company;
+    cell.details = std::move(details);
+  else if (has_pseudonym && details != CompanyDetails())
+    reading_.companies.emplace(*pseudonym, std::move(details));
+  return pseudonym ? std::nullopt : std::optional(pseudonym.error());
 }
 
 }  // namespace kimberlite::registers

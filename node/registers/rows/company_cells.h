@@ -26,22 +26,17 @@ struct CompanyCell {
   bool is_optional{};
 };
 
-struct ResolvedCompany {
-  std::string pseudonym;  ///< empty if the ledger gets no trader
-  std::optional<ValueMark> mark;
-  std::optional<Error> fault;
-  CompanyDetails foreign_party;  ///< empty for a company of the office's own participant
-};
-
 class CompanyCells {
  public:
   /// Both arguments must outlive this object.
-  CompanyCells(const ReadingOptions& options, SheetReading& reading);
+  CompanyCells(const ReadingOptions& options, SheetReading& reading) : options_(options), reading_(reading) {}
 
-  /// Resolves a company in a row of `event`. `destination` is the text that names the row's importing country. Names
-  /// are compared without case, accents and punctuation. The details of an own company go to SheetReading::companies.
-  /// Sets `fault`, and adds a question, if the pseudonym is needed and not known.
-  ResolvedCompany resolve(const EventKind& event, CompanyCell cell, const std::string& destination);
+  /// Reads a company in a row of `event`, and writes its pseudonym, if it has one, to `fields` and `marks`.
+  /// `destination` is the text that names the row's importing country. Names are compared without case, accents and
+  /// punctuation. The details of an own company move to SheetReading::companies, so that `cell` keeps only those of a
+  /// foreign one. Returns an error, and adds a question, if the pseudonym is needed and not known.
+  std::optional<Error> resolve(const EventKind& event, CompanyCell& cell, const std::string& destination,
+                               boost::json::object& fields, ValueMarks& marks);
 
   /// Returns an error if a reason in a row's `fields` names a company of the office or of that row. Call it once for
   /// each row, after resolve().
@@ -54,7 +49,7 @@ class CompanyCells {
   bool is_pseudonym(const std::string& code);
   bool has_no_traders(const std::string& country);
   std::optional<std::string> answer_about(const std::string& text);
-  void resolve_name(const CompanyCell& cell, const std::string& name, bool is_own, ResolvedCompany& company);
+  Result<std::string> resolve_name(const CompanyCell& cell, const std::string& name, bool is_own);
 
   const ReadingOptions& options_;
   SheetReading& reading_;

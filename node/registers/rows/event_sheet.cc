@@ -1,5 +1,4 @@
-#include "node/registers/rows/event_sheet.h"
-
+// Reads a sheet that names an event in each row. See row_readers.h.
 #include <algorithm>
 #include <ranges>
 #include <set>
@@ -8,10 +7,9 @@
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/rows/cell_values.h"
-#include "node/registers/rows/company_cells.h"
 #include "node/registers/rows/origin_cells.h"
-#include "node/registers/rows/register_columns.h"
 #include "node/registers/rows/row_marks.h"
+#include "node/registers/rows/row_readers.h"
 #include "node/registers/stock/write_off_map.h"
 #include "proto/base/utf8.h"
 #include "proto/messages/schema.h"
@@ -24,14 +22,10 @@ namespace {
 
 constexpr std::string_view kEventKey = "action";
 
-class EventSheetReader {
+class EventSheetReader : public RowReader {
  public:
   EventSheetReader(const Table& table, const ReadingOptions& options, SheetReading& reading)
-      : keys_(event_columns(table, reading.rules_version).value()),
-        columns_(table, reading),
-        companies_(options, reading),
-        participants_(options.participants),
-        reading_(reading) {
+      : RowReader(table, options, reading), keys_(event_columns(table, reading.rules_version).value()) {
     for (const Row& row : table.rows) {
       const EventKind* event = event_of(row);
       for (std::size_t at = 0; event != nullptr && at < keys_.size(); ++at)
@@ -41,10 +35,8 @@ class EventSheetReader {
 
   void read(Row row, std::vector<ImportLine>& lines) {
     if (const auto why = reason_to_skip(row, columns_, reading_); !why.empty()) return reading_.skip(row.line, why);
-    ImportLine& line = lines.emplace_back();
-    line.number = line.last = row.line;
-    line.fault = check_row_width(row, keys_.size());
-    if (!line.fault) line.fault = mark_fault(row, columns_);
+    ImportLine& line = lines.emplace_back(ImportLine{.number = row.line, .last = row.line});
+    line.fault = row_fault(row, columns_);
     const EventKind* event = event_of(row);
     ValueMarks marks;
     // The meaning of an origin depends on the sources.
@@ -55,7 +47,7 @@ class EventSheetReader {
     for (const std::string_view side : {"exporter", "importer"})
       if (event != nullptr && !line.fault) line.fault = read_company(row, std::string(side), *event, line, marks);
     if (!line.fault) line.fault = companies_.name_in_causes(line.fields);
-    shared_.record_marks(line, std::move(marks));
+    field_sets_.record_marks(line, std::move(marks));
   }
 
  private:
@@ -78,20 +70,20 @@ class EventSheetReader {
     // A row with a time has that day, and assign_ids() rejects a write-off without a date.
     if (cell.empty() && event != nullptr && defaults_to_today(*event, key) && event->name != kWriteOffEvent &&
         cell_of(row, "t").empty() && !reading_.is_despite(kEmptyDate))
-      return empty_date_fault({columns_.all()[column].label, key}, row.line, reading_);
+      return empty_date_fault({columns_[column].label, key}, row.line, reading_);
     if (cell.empty() && (event == nullptr || !is_left_empty(*event, column))) return std::nullopt;
     const auto* field = event == nullptr ? nullptr : field_named(*event->type, key);
     if (cell.empty()) {
       if (!is_measurement(field) || describe_default(*field).empty()) return std::nullopt;
-      return empty_measurement_fault({columns_.all()[column].label, key, field}, row.line, reading_);
+      return empty_measurement_fault({columns_[column].label, key, field}, row.line, reading_);
     }
     if (!is_utf8(cell)) return not_utf8_error(key);
     if (const auto mark = columns_.mark_of(row, column)) marks.emplace(key, *mark);
     if (is_trader_key(key) || is_company_key(key)) return std::nullopt;
     if (event != nullptr && takes_origin_list(*event, key, reading_.rules_version)) {
       const std::string other = cell_of(row, key == kOriginKey ? "origins" : kOriginKey);
-      return read_origin_cell(other.empty() ? cell : cell + ";" + other, *event, participants_, reading_, line.fields,
-                              marks);
+      return read_origin_cell(other.empty() ? cell : cell + ";" + other, *event, options_.participants, reading_,
+                              line.fields, marks);
     }
     auto value = value_of_cell(field, cell);
     if (!value) return value.error();
@@ -105,39 +97,16 @@ class EventSheetReader {
     CompanyCell cell{.key = key, .text = cell_of(row, key), .details = {.name = cell_of(row, side + "_name")}};
     if (cell.text.empty()) cell.text = trader_pseudonym(std::exchange(cell.details.name, {}));
     if (cell.text.empty()) return std::nullopt;
-    const ResolvedCompany company = companies_.resolve(event, std::move(cell), text_at(line.fields, "importer"));
-    if (!company.pseudonym.empty()) line.fields[key] = company.pseudonym;
-    if (company.mark) marks.emplace(key, *company.mark);
-    shared_.record_foreign_party(line, company.foreign_party);
-    return company.fault;
+    auto fault = companies_.resolve(event, cell, text_at(line.fields, "importer"), line.fields, marks);
+    field_sets_.record_foreign_party(line, cell.details);
+    return fault;
   }
 
   std::vector<std::string> keys_;
-  RegisterColumns columns_;
-  CompanyCells companies_;
-  const ParticipantNames& participants_;
-  SheetReading& reading_;
-  FilledFieldSets shared_;
   std::set<std::pair<std::string_view, std::size_t>> used_columns_;  ///< each event with the columns that it fills in
 };
 
 }  // namespace
-
-Error not_utf8_error(const std::string& field) {
-  return {Reason::NOT_UTF8, field, "the cell is not valid UTF-8",
-          "Save the file as \"CSV UTF-8\", or name its encoding, as in --encoding windows-1252."};
-}
-
-std::optional<Error> check_row_width(Row& row, std::size_t names) {
-  while (row.cells.size() > names && trimmed(row.cells.back()).empty()) row.cells.pop_back();
-  if (row.cells.size() == names) return std::nullopt;
-  return Error{Reason::BAD_REQUEST, "row",
-               "the row has " + std::to_string(row.cells.size()) + " cells, but there are " + std::to_string(names) +
-                   " column headings",
-               row.cells.size() > names ? "If a cell contains a comma, put the cell in quotation marks, or save "
-                                          "the file with semicolons as separators."
-                                        : "Add the missing cells."};
-}
 
 std::vector<ImportLine> read_event_sheet(Table table, const ReadingOptions& options, SheetReading& reading) {
   EventSheetReader reader(table, options, reading);

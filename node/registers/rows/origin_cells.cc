@@ -136,7 +136,7 @@ std::optional<Error> read_origin_cell(const std::string& cell, const EventKind& 
   const OriginCell origins = parse_origin_cell(cell, participants, reading.map.values);
   if (!origins.unreadable.empty()) {
     fields[kOriginKey] = cell;
-    return unknown_value({.label = {}, .key = std::string(kOriginKey)}, origins.unreadable, "unknown_country", reading);
+    return unknown_value(kOriginKey, origins.unreadable, "unknown_country", reading);
   }
   if (origins.is_translated) marks.emplace(kOriginKey, ValueMark::kAnswer);
   const bool is_issue = field_named(*event.type, kOriginKey) != nullptr;

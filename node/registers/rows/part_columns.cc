@@ -18,7 +18,7 @@ Result<std::int64_t> PartColumns::amount_in(const Row& row, std::size_t column) 
   const std::string cell = columns_.value(row, column);
   if (cell.empty() || cell == "-" || cell == "\u2013") return 0;
   auto amount = columns_.amount(row, column);
-  if (!amount) amount.error().field = columns_.all()[column].key;
+  if (!amount) amount.error().field = columns_[column].key;
   return amount;
 }
 
@@ -42,7 +42,7 @@ Result<PartColumns::Goods> PartColumns::goods_of(const Row& row) const {
 }
 
 Result<std::int64_t> PartColumns::add_drawn_weight(const Row& row, boost::json::object& fields) const {
-  if (drawn_ == columns_.all().size()) return 0;
+  if (drawn_ == columns_.size()) return 0;
   TRY_ASSIGN(const std::int64_t weight, amount_in(row, drawn_));
   boost::json::value* sources = fields.if_contains(kSourcesKey);
   const bool needs_weight = sources != nullptr && is_bare_entry(*sources);
@@ -58,7 +58,7 @@ Result<std::int64_t> PartColumns::add_drawn_weight(const Row& row, boost::json::
 
 Result<void> PartColumns::settle_further_source(const Row& first, Row& row) const {
   const std::string source = columns_.value(row, kSourcesKey);
-  if (source.empty() || row.cells.size() < columns_.all().size()) return {};
+  if (source.empty() || row.cells.size() < columns_.size()) return {};
   const auto has = [&](std::size_t column) { return !columns_.value(row, column).empty(); };
   const auto repeats = [&](std::size_t column) {
     return has(column) && columns_.value(row, column) == columns_.value(first, column);
@@ -69,14 +69,14 @@ Result<void> PartColumns::settle_further_source(const Row& first, Row& row) cons
   const bool draws_part = has(drawn_) ? amount_in(row, drawn_).value_or(0) != amount_in(row, weight).value_or(0)
                                       : source.find_first_of(":(=") != std::string::npos;
   if (repeats(weight) && draws_part) {
-    for (std::size_t at = 0; at < columns_.all().size(); ++at)
-      if (at != drawn_ && (at == code || can_sum(columns_.all()[at].field)) && repeats(at)) row.cells[at].clear();
+    for (std::size_t at = 0; at < columns_.size(); ++at)
+      if (at != drawn_ && (at == code || can_sum(columns_[at].field)) && repeats(at)) row.cells[at].clear();
   } else if (repeats(value)) {
     return fail(Reason::BAD_AMOUNT, "usd",
                 "line " + std::to_string(row.line) +
                     " repeats the value of the first row, which could be the total or the value of each source",
                 "Enter the total in the first row, and leave the other cells empty.");
-  } else if ((has(weight) ? !draws_part : has(value)) && !has(code) && code < columns_.all().size() &&
+  } else if ((has(weight) ? !draws_part : has(value)) && !has(code) && code < columns_.size() &&
              !cell_text(first, code).contains(':')) {
     row.cells[code] = cell_text(first, code);
   }

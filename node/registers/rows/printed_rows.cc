@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kimberlite/v1/recording.pb.h"
 #include "node/registers/mapping/column_fields.h"
 #include "proto/base/formats.h"
 #include "proto/text/message_json.h"
@@ -51,7 +52,7 @@ PrintedRows::PrintedRows(const RegisterMap& map) : map_(map) {
   missing_columns_ = std::make_shared<PrintedLine>();
   missing_columns_->fault =
       Error{Reason::BAD_REQUEST, first,
-            absl::StrCat(std::string(kMustRecord), "the register has no column for ", absl::StrJoin(missing, ", ")),
+            std::string(kMustRecord) + "the register has no column for " + absl::StrJoin(missing, ", "),
             "Add what is missing, or assign an ignored column to the field."};
 }
 
@@ -84,6 +85,41 @@ void PrintedRows::check_filled(ImportLine& printed) const {
                                  absl::StrCat("Copy what the printed certificate states",
                                               is_origin ? ", or write \"unknown\"." : ".")});
   }
+}
+
+Result<v1::CertificateRecord> parse_stated(boost::json::object fields, const Notations& notations,
+                                           const ParticipantNames& participants) {
+  const auto take = [&](std::string_view key) {
+    std::string text = text_at(fields, key);
+    fields.erase(key);
+    return text;
+  };
+  const auto take_country = [&](std::string_view key) {
+    return country_of(take(key), participants).value_or(Country()).code;
+  };
+  v1::CertificateRecord stated;
+  stated.set_importer(take_country("importer"));
+  stated.set_exporter(take_country("exporter"));
+  stated.set_exporter_trader(take("exporter_trader"));
+  stated.set_importer_trader(take("importer_trader"));
+  // The event's fields have the options that normalize what users type, which the record's fields lack.
+  v1::CertificateRecordPrinted printed;
+  TRY(message_from_json(fields, printed, {}, notations));
+  for (const auto& [key, figure] : {std::pair{"carats", printed.weight_centicarats()},
+                                    {"usd", printed.value_cents()},
+                                    {"parcels", printed.parcels()}})
+    if (figure == 0 && fields.contains(key))
+      return fail(Reason::BAD_AMOUNT, key, "a certificate cannot state 0", "Copy the figure from the certificate.");
+  stated.set_weight_centicarats(printed.weight_centicarats());
+  stated.set_value_cents(printed.value_cents());
+  stated.set_parcels(printed.parcels());
+  stated.set_issue_day(printed.issue_day());
+  stated.set_expiry_day(printed.expiry_day());
+  stated.set_unknown_origin(printed.unknown_origin());
+  stated.mutable_origins()->Swap(printed.mutable_origins());
+  stated.mutable_seals()->Swap(printed.mutable_seals());
+  stated.mutable_hs_lines()->Swap(printed.mutable_hs_lines());
+  return stated;
 }
 
 }  // namespace kimberlite::registers

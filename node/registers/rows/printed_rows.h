@@ -1,12 +1,15 @@
-// Builds the cert.record of a row in a register of imports. Only the ledger knows whether the exporter is connected, so
-// every row gets one (ImportLine::printed), and its errors count only if the certificate must be recorded. Not
-// thread-safe.
+// Reads what a row states about an existing certificate, and builds the cert.record of a row in a register of imports.
+// Only the ledger knows whether the exporter is connected, so every row gets one (ImportLine::printed), and its errors
+// count only if the certificate must be recorded. Not thread-safe.
 #pragma once
 
 #include <memory>
 
+#include "kimberlite/v1/state.pb.h"
 #include "node/registers/import_line.h"
 #include "node/registers/mapping/register_map.h"
+#include "proto/text/countries.h"
+#include "proto/text/notations.h"
 
 namespace kimberlite::registers {
 
@@ -29,5 +32,11 @@ class PrintedRows {
   const RegisterMap& map_;
   std::shared_ptr<PrintedLine> missing_columns_;
 };
+
+/// Parses the values of a row's printed keys for ImportLine::stated. They are in `fields`, under the JSON names of
+/// their fields. Fails with the error of an unreadable value, or with BAD_AMOUNT for a figure of 0, which no
+/// certificate has.
+Result<v1::CertificateRecord> parse_stated(boost::json::object fields, const Notations& notations,
+                                           const ParticipantNames& participants);
 
 }  // namespace kimberlite::registers

@@ -93,13 +93,12 @@ bool is_date_field(const FieldDescriptor* field) {
   return field != nullptr && shape_of(*field) == Shape::kDate;
 }
 
-RegisterColumns::RegisterColumns(const Table& table, SheetReading& reading) : table_(table), reading_(reading) {
-  // A file of failed rows already has the values of the rows that were above its own.
-  const bool has_failed_rows = problem_column(table.names) < table.names.size();
+RegisterColumns::RegisterColumns(const Table& table, SheetReading& reading)
+    : table_(table), reading_(reading), has_failed_rows_(problem_column(table.names) < table.names.size()) {
   for (std::string& label : column_labels(table.names)) {
     const ReadColumn& column = columns_.emplace_back(read_column(std::move(label), reading));
     const std::string key = reading.key_of_column(column.label);
-    traits_.push_back({.repeats_above = !has_failed_rows && !is_measurement(column.field) &&
+    traits_.push_back({.repeats_above = !has_failed_rows_ && !is_measurement(column.field) &&
                                         answer_in(reading.map.empty, column.label) == "above",
                        .names_companies = is_trader_key(key) || is_company_key(key) ||
                                           (key == "trader" && reading.kind == SheetKind::kWriteOffs)});
@@ -286,6 +285,13 @@ Result<std::int64_t> RegisterColumns::amount(const Row& row, std::size_t column)
   if (const auto count = parse_whole_number<std::uint32_t>(digits)) return *count;
   return fail(Reason::BAD_AMOUNT, "", quoted_excerpt(cell) + " is not a valid count",
               "Write a whole number, such as 12.");
+}
+
+void RegisterColumns::ask_about_empty_cells(std::size_t column, bool blocking) {
+  const std::string& label = columns_[column].label;
+  if (has_failed_rows_ || reading_.map.empty.contains(label)) return;
+  const std::string text = "Some cells in this column are empty. Do they repeat the value above, or have no value?";
+  reading_.ask({"empty", label, "empty_cells", {}, text, {"above", "none"}, blocking});
 }
 
 }  // namespace kimberlite::registers

@@ -44,15 +44,18 @@ class RegisterColumns {
   /// `reading` has its map, and both arguments outlive this object.
   RegisterColumns(const Table& table, SheetReading& reading);
 
-  [[nodiscard]] const std::vector<ReadColumn>& all() const { return columns_; }
-  /// Returns the index of the column with this key, or all().size() if there is none.
+  [[nodiscard]] std::size_t size() const { return columns_.size(); }
+  [[nodiscard]] const ReadColumn& operator[](std::size_t column) const { return columns_[column]; }
+  /// Returns true for a file that failed_rows() wrote. Its rows already have the values of the rows above them.
+  [[nodiscard]] bool has_failed_rows() const { return has_failed_rows_; }
+  /// Returns the index of the column with this key, or size() if there is none.
   [[nodiscard]] std::size_t find(std::string_view key) const;
   [[nodiscard]] bool has(std::string_view key) const { return find(key) < columns_.size(); }
   /// Returns true if the column has this key, also in an event sheet.
   [[nodiscard]] bool holds(std::size_t column, std::string_view key) const {
     return reading_.key_of_column(columns_[column].label) == key;
   }
-  /// Returns the index of the column of certificate numbers, or all().size() if there is none.
+  /// Returns the index of the column of certificate numbers, or size() if there is none.
   [[nodiscard]] std::size_t number() const { return number_; }
   /// Returns the notation of each field of a register, including the fields inside its lists.
   [[nodiscard]] const Notations& notations() const { return notations_; }
@@ -72,6 +75,9 @@ class RegisterColumns {
   /// Parses the result of value(). Amounts are in hundredths. Fails with BAD_AMOUNT, also for an empty cell. REQUIRES:
   /// can_sum() is true for the column's field.
   [[nodiscard]] Result<std::int64_t> amount(const Row& row, std::size_t column) const;
+
+  /// Asks whether the empty cells of a column repeat the value above them, unless that is known.
+  void ask_about_empty_cells(std::size_t column, bool blocking);
 
  private:
   /// Properties of one column that affect how its cells are read.
@@ -95,6 +101,7 @@ class RegisterColumns {
   std::vector<ReadColumn> columns_;
   std::vector<ColumnTraits> traits_;  ///< one entry per column
   std::size_t number_{};
+  bool has_failed_rows_;
   Notations notations_;
 };
 

@@ -1,5 +1,4 @@
-#include "node/registers/rows/register_rows.h"
-
+// Reads a register of certificates. See row_readers.h.
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -12,12 +11,11 @@
 #include "node/registers/mapping/columns.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/certificate_rows.h"
-#include "node/registers/rows/register_columns.h"
 #include "node/registers/rows/register_sums.h"
-#include "node/registers/rows/row_kind.h"
 #include "node/registers/rows/row_marks.h"
+#include "node/registers/rows/row_readers.h"
 #include "node/registers/rows/same_certificate.h"
-#include "node/registers/sheet/side_text.h"
+#include "node/registers/sheet/row_content.h"
 #include "proto/base/decimal.h"
 #include "proto/base/digits.h"
 #include "proto/messages/event.h"
@@ -48,30 +46,84 @@ bool occurs_once(const EventKind& event) {
   return !is_note && event.type->FindFieldByName("id") == nullptr;
 }
 
-class RegisterReader {
+enum class RowKind {
+  kCertificate,
+  kContinued,   ///< has no number, and adds goods or list entries to the certificate above it
+  kTotal,       ///< has a cell that begins with a word for "total"
+  kNote,        ///< has figures, but none that an event could use
+  kNumberOnly,  ///< has a certificate number and no other data for its event
+};
+
+/// Returns true if the row has an HS code, and only a trader's name begins with a word for "total".
+bool has_only_trader_named_total(Row row, const RegisterColumns& columns) {
+  for (std::size_t at = 0; at < std::min(row.cells.size(), columns.size()); ++at)
+    if (is_trader_key(columns[at].key) || is_company_key(columns[at].key)) row.cells[at].clear();
+  return !columns.value(row, "hs").empty() && !is_total_row(row);
+}
+
+/// Classifies a row before its values are parsed. `has_number` is true if its cell has a valid certificate number.
+RowKind kind_of_row(const Row& row, bool has_number, const RegisterColumns& columns) {
+  std::size_t read = 0;
+  std::size_t full = 0;
+  bool has_own_cells = false;
+  bool has_own_columns = false;
+  for (std::size_t at = 0; at < columns.size(); ++at) {
+    if (at == columns.number() || !is_value_key(columns[at].key)) continue;
+    ++read;
+    full += cell_text(row, at).empty() ? 0 : 1;
+    if (columns[at].is_detail) continue;
+    has_own_columns = true;
+    has_own_cells = has_own_cells || !cell_text(row, at).empty();
+  }
+  const std::string number = cell_text(row, columns.number());
+  // A register of exports that is read as shipments also lists the certificates that have not left yet.
+  if (has_number) return (has_own_columns ? has_own_cells : full > 0) ? RowKind::kCertificate : RowKind::kNumberOnly;
+  if (is_total_row(row) && !has_only_trader_named_total(row, columns)) return RowKind::kTotal;
+  // A mostly empty row with words in the number column is a note, such as the name of a month beside its sum.
+  const bool has_digits = number.find_first_of("0123456789") != std::string::npos;
+  if (full == 0 || (!number.empty() && !has_digits && 2 * full < read)) return RowKind::kNote;
+  if (!number.empty()) return RowKind::kCertificate;
+  for (std::size_t at = 0; at < columns.size(); ++at)
+    if (holds_goods(columns[at].field) && is_figure(cell_text(row, at))) return RowKind::kContinued;
+  return RowKind::kNote;
+}
+
+/// Returns true if the row has no data other than amounts and counts. A row of totals that lacks a label looks like
+/// this.
+bool has_only_sums(const Row& row, const RegisterColumns& columns) {
+  for (std::size_t at = 0; at < columns.size(); ++at)
+    if (!can_sum(columns[at].field) && is_value_key(columns[at].key) && !cell_text(row, at).empty()) return false;
+  return true;
+}
+
+/// Returns true if the row has details other than goods, such as a date or a destination, in cells of its own. A row
+/// without a number may then be another certificate, whose number was forgotten.
+bool has_own_details(const Row& row, const RegisterColumns& columns) {
+  for (std::size_t at = 0; at < columns.size(); ++at) {
+    const bool is_detail =
+        is_value_key(columns[at].key) && !holds_goods(columns[at].field) && columns[at].key != kOriginKey;
+    if (is_detail && !row.is_merged(at) && !cell_text(row, at).empty()) return true;
+  }
+  return false;
+}
+
+class RegisterReader : public RowReader {
  public:
   RegisterReader(Table& table, const ReadingOptions& options, SheetReading& reading)
-      : table_(table),
-        reading_(reading),
-        event_(*event_kind_named(reading.map.event)),
-        columns_(table, reading),
-        certificates_(columns_, options, reading),
-        sums_(columns_),
-        side_text_(reading.map, reading),
-        downloaded_(table.names, options.party),
+      : RowReader(table, options, reading),
+        table_(table),
         date_column_(event_.name == kIssueEvent
-                         ? columns_.all().size()
+                         ? columns_.size()
                          : std::min(columns_.find(kReceiptDateKey), columns_.find(kShipDateKey))),
         problem_column_(problem_column(table.names)) {
     lines_.reserve(table.rows.size());
     // A missing date gets a default, so it is asked about in the first row too.
-    for (std::size_t at = 0; at < columns_.all().size(); ++at) {
-      has_values_.push_back(
-          is_date_field(columns_.all()[at].field) &&
-          std::ranges::any_of(table.rows, [&](const Row& row) { return !cell_text(row, at).empty(); }));
-      const bool is_waived =
-          reading.is_despite(kEmptyDate) && (!has_values_[at] || problem_column_ < table.names.size());
-      if (defaults_to_today(event_, columns_.all()[at].key) && !is_waived) needed_dates_.push_back(at);
+    for (std::size_t at = 0; at < columns_.size(); ++at) {
+      has_values_.push_back(is_date_field(columns_[at].field) && std::ranges::any_of(table.rows, [&](const Row& row) {
+                              return !cell_text(row, at).empty();
+                            }));
+      const bool is_waived = reading.is_despite(kEmptyDate) && (!has_values_[at] || columns_.has_failed_rows());
+      if (defaults_to_today(event_, columns_[at].key) && !is_waived) needed_dates_.push_back(at);
     }
   }
 
@@ -80,8 +132,7 @@ class RegisterReader {
     finish_certificate();
     forget_reissued_numbers();
     if (occurs_once(event_)) reject_duplicate_numbers(lines_);
-    for (const ImportLine& line : lines_)
-      if (line.event) add_to_totals(*line.event, reading_.totals);
+    for (const ImportLine& line : lines_) add_to_totals(line, reading_.totals);
     if (event_.name == kIssueEvent && reading_.map.supplies(kShipDateKey)) add_shipments();
     return std::move(lines_);
   }
@@ -94,24 +145,23 @@ class RegisterReader {
   /// blocks the import for fields whose absence would go unnoticed: dates that have a default, and optional fields that
   /// users normally fill in.
   void ask_about_empty_cells(const Row& row) {
-    if (row.cells.size() < table_.names.size() || problem_column_ < table_.names.size()) return;
-    if (reading_.is_download) return;
+    if (row.cells.size() < table_.names.size() || reading_.is_download) return;
     // An office may fill in the printed columns only for the certificates that it must record.
     const bool is_recordable = certificates_.can_record() && has_cell(row, kIssueDateKey);
-    for (std::size_t at = 0; at < columns_.all().size(); ++at) {
-      const auto& [label, key, field, is_detail] = columns_.all()[at];
+    for (std::size_t at = 0; at < columns_.size(); ++at) {
+      const auto& [label, key, field, is_detail] = columns_[at];
       if (field == nullptr || ((!is_recordable || key == "exporter_trader") && is_printed_key(event_.name, key)))
         continue;
       if (is_shipment_key(event_.name, key) || std::ranges::count(needed_dates_, at) > 0) continue;
       const bool is_empty = cell_text(row, at).empty();
       has_values_[at] = has_values_[at] || !is_empty;
-      if (!is_empty || !has_values_[at] || reading_.map.empty.contains(label)) continue;
+      if (!is_empty || !has_values_[at]) continue;
       const v1::FieldOption& option = field_option(*field);
       const bool goes_unnoticed = option.default_() == v1::FieldOption::VALIDITY ||
                                   (option.optional() && (option.asked() || is_date_field(field)));
       const bool is_required_country =
           option.form() == v1::FieldOption::CODE && !option.optional() && !reading_.map.defaults.contains(key);
-      if (goes_unnoticed || is_required_country) ask_about_empty_column(label, goes_unnoticed, reading_);
+      if (goes_unnoticed || is_required_country) columns_.ask_about_empty_cells(at, goes_unnoticed);
     }
   }
 
@@ -119,8 +169,8 @@ class RegisterReader {
 
   /// Returns true for goods that have not left or arrived yet, or whose import confirmation has not come back.
   [[nodiscard]] bool awaits_date(const Row& row) const {
-    if (date_column_ == columns_.all().size() || !cell_text(row, date_column_).empty()) return false;
-    const std::string_view answer = answer_in(reading_.map.empty, columns_.all()[date_column_].label);
+    if (date_column_ == columns_.size() || !cell_text(row, date_column_).empty()) return false;
+    const std::string_view answer = answer_in(reading_.map.empty, columns_[date_column_].label);
     return answer == kSkip ||
            (event_.name == kPaperReceiptEvent && answer != "above" && !reading_.map.defaults.contains(kReceiptDateKey));
   }
@@ -151,14 +201,27 @@ class RegisterReader {
     }
   }
 
+  /// Returns true for a row of a downloaded workbook that no cert.issue of this office stands for: another
+  /// participant's certificate, one that was recorded from paper, a replacement, and one whose price was withheld.
+  [[nodiscard]] bool is_for_information(const Row& row) const {
+    const auto cell = [&](std::string_view heading) {
+      const std::size_t column = index_of(table_.names, heading);
+      return column < std::min(table_.names.size(), row.cells.size()) ? row.cells[column] : std::string();
+    };
+    if (!cell(kRecordIdHeading).empty() || !cell(kReplacesHeading).empty()) return true;
+    const std::string exporter = cell(kExportedByHeading);
+    return !exporter.empty() &&
+           (cell(kValueHeading).empty() || (!options_.party.empty() && exporter != options_.party));
+  }
+
   void process_row(Row row) {
     std::string number = number_in_cell(cell_text(row, columns_.number()));
-    if (event_.name == kIssueEvent && downloaded_.is_for_information(row)) {
+    if (event_.name == kIssueEvent && reading_.is_download && is_for_information(row)) {
       sums_.add(row, false);
       begin(Above::kNothing, {});
       return reading_.skip(row.line, "information", number);
     }
-    const RowKind kind = kind_of_row(row, columns_);
+    const RowKind kind = kind_of_row(row, !number.empty(), columns_);
     const bool is_bare = kind == RowKind::kContinued && has_only_sums(row, columns_);
     if (kind == RowKind::kNote || (is_bare && !has_rows_)) return side_text_.review_note(row);
     if (kind == RowKind::kTotal || (is_bare && (!may_omit_code() || sums_.is_sum(row)))) {
@@ -220,12 +283,12 @@ class RegisterReader {
   [[nodiscard]] bool may_omit_code() const {
     const std::size_t code = columns_.find("hs");
     return reading_.map.defaults.contains("hs") ||
-           (code < columns_.all().size() && answer_in(reading_.map.empty, columns_.all()[code].label) == "above");
+           (code < columns_.size() && answer_in(reading_.map.empty, columns_[code].label) == "above");
   }
 
   [[nodiscard]] std::int64_t weight_in(const Row& row) const {
     const std::size_t column = columns_.find("carats");
-    return column < columns_.all().size() ? columns_.amount(row, column).value_or(0) : 0;
+    return column < columns_.size() ? columns_.amount(row, column).value_or(0) : 0;
   }
 
   /// Returns true if a row without a number belongs to the certificate above it. Asks if it could be a certificate of
@@ -265,8 +328,8 @@ class RegisterReader {
 
   void add(Row row) {
     std::string shared;  // the key of an amount whose cell is merged with that of the certificate above
-    for (std::size_t at = 0; at < columns_.all().size(); ++at)
-      if (shared.empty() && can_sum(columns_.all()[at].field) && row.is_merged(at)) shared = columns_.all()[at].key;
+    for (std::size_t at = 0; at < columns_.size(); ++at)
+      if (shared.empty() && can_sum(columns_[at].field) && row.is_merged(at)) shared = columns_[at].key;
     sums_.add(row, true);
     unmatched_weight_ = weight_in(row);
     finish_certificate();
@@ -281,22 +344,17 @@ class RegisterReader {
 
   void finish_certificate() {
     if (!draft_) return;
-    ImportLine& line = lines_.emplace_back(certificates_.finish(*std::exchange(draft_, std::nullopt), shipments_));
+    ImportLine& line = lines_.emplace_back(certificates_.finish(*draft_, shipments_));
+    draft_.reset();
     for (const std::size_t at : needed_dates_) {
-      if (!line.event || line.filled_fields->contains(columns_.all()[at].key)) continue;
-      if (auto fault = empty_date_fault(columns_.all()[at], line.number, reading_))
-        reject_line(line, *std::move(fault));
+      if (!line.event || line.filled_fields->contains(columns_[at].key)) continue;
+      if (auto fault = empty_date_fault(columns_[at], line.number, reading_)) reject_line(line, *std::move(fault));
     }
   }
 
   Table& table_;
-  SheetReading& reading_;
-  const EventKind& event_;
-  RegisterColumns columns_;
-  CertificateRows certificates_;
-  RegisterSums sums_;
-  SideText side_text_;
-  DownloadedRows downloaded_;
+  const EventKind& event_ = *event_kind_named(reading_.map.event);
+  CertificateRows certificates_{columns_, companies_, options_.participants, reading_};
   std::size_t date_column_;  ///< the column without whose date the event has not happened yet
   std::size_t problem_column_;
   std::optional<CertificateRows::Draft> draft_;  ///< the last certificate, to which further rows may belong
@@ -314,29 +372,6 @@ class RegisterReader {
 };
 
 }  // namespace
-
-void add_to_totals(const v1::Event& event, Totals& totals) {
-  const auto content = open_event(event);
-  const auto& type = *content->kind->type;
-  const auto& reflection = *content->message->GetReflection();
-  ++totals.events;
-  bool dated = false;
-  for (int index = 0; index < type.field_count(); ++index) {
-    const FieldDescriptor* field = type.field(index);
-    if (can_sum(field)) {
-      std::int64_t& sum = totals.sums[json_name(*field)];
-      const bool is_count = field->cpp_type() == FieldDescriptor::CPPTYPE_UINT32;
-      sum = checked_add(sum, is_count ? reflection.GetUInt32(*content->message, field)
-                                      : reflection.GetInt64(*content->message, field))
-                .value_or(sum);
-    } else if (!dated && shape_of(*field) == Shape::kDate && reflection.HasField(*content->message, field)) {
-      const std::int32_t day = reflection.GetInt32(*content->message, field);
-      const auto [first, last] = totals.days.value_or(std::pair(day, day));
-      totals.days = {std::min(first, day), std::max(last, day)};
-      dated = true;
-    }
-  }
-}
 
 std::vector<ImportLine> read_register_rows(Table table, const ReadingOptions& options, SheetReading& reading) {
   return RegisterReader(table, options, reading).run();

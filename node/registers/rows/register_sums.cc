@@ -5,14 +5,16 @@
 #include <algorithm>
 #include <array>
 
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/rows/cell_values.h"
 #include "proto/base/decimal.h"
+#include "proto/messages/event.h"
 
 namespace kimberlite::registers {
 
 RegisterSums::RegisterSums(const RegisterColumns& columns) : columns_(columns) {
-  for (std::size_t at = 0; at < columns.all().size(); ++at)
-    if (can_sum(columns.all()[at].field)) sums_.push_back({.column = at});
+  for (std::size_t at = 0; at < columns.size(); ++at)
+    if (can_sum(columns[at].field)) sums_.push_back({.column = at});
 }
 
 void RegisterSums::add(const Row& row, bool is_sent) {
@@ -50,7 +52,7 @@ void RegisterSums::compare(const Row& row, SheetReading& reading) {
     if (read && sums.readable && is_one_of(*read, sums))
       ++reading.totals.matching_totals;
     else if (read && sums.readable)
-      ask_about_total(row.line, columns_.all()[sums.column].key, cell_text(row, sums.column), sums.all.sent, reading);
+      ask_about_total(row.line, columns_[sums.column].key, cell_text(row, sums.column), sums.all.sent, reading);
     sums.since_last = {};
   }
 }
@@ -64,6 +66,26 @@ void ask_about_total(std::uint64_t line, const std::string& key, const std::stri
       absl::StrCat("The total of ", key, " on line ", line, " is ", total, ", but its rows add up to ", shown,
                    ". Look for a missing or wrong row, or answer \"differs\" to import anyway."),
       {"differs"});
+}
+
+void add_to_totals(const ImportLine& line, Totals& totals) {
+  if (!line.event) return;
+  const auto content = open_event(*line.event);
+  const auto& message = *content->message;
+  const auto& reflection = *message.GetReflection();
+  ++totals.events;
+  bool dated = false;
+  for (const auto* field : fields_in(*content->kind->type)) {
+    if (can_sum(field)) {
+      std::int64_t& sum = totals.sums[json_name(*field)];
+      sum = checked_add(sum, figure_in(message, *field)).value_or(sum);
+    } else if (!dated && is_date_field(field) && reflection.HasField(message, field)) {
+      const std::int32_t day = reflection.GetInt32(message, field);
+      const auto [first, last] = totals.days.value_or(std::pair(day, day));
+      totals.days = {std::min(first, day), std::max(last, day)};
+      dated = true;
+    }
+  }
 }
 
 }  // namespace kimberlite::registers

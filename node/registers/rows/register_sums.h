@@ -48,4 +48,7 @@ class RegisterSums {
 void ask_about_total(std::uint64_t line, const std::string& key, const std::string& total, std::int64_t sum,
                      SheetReading& reading);
 
+/// Counts the line, and adds the amounts and the first date of its event. Does nothing if it has no event.
+void add_to_totals(const ImportLine& line, Totals& totals);
+
 }  // namespace kimberlite::registers

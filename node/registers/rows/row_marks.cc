@@ -77,9 +77,9 @@ bool skips_such_rows(const Row& row, std::string_view rows, std::string_view why
 }
 
 bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReading& reading) {
-  for (std::size_t at = 0; at < columns.all().size(); ++at) {
-    if (columns.all()[at].key != kCancelledKey) continue;
-    const std::string& label = columns.all()[at].label;
+  for (std::size_t at = 0; at < columns.size(); ++at) {
+    if (columns[at].key != kCancelledKey) continue;
+    const std::string& label = columns[at].label;
     std::string cell = cell_text(row, at);
     // Under a heading such as "Issued?", a certificate without a mark may be the exception.
     if (cell.empty() && is_word(Word::kValid, label) && !cell_text(row, columns.number()).empty()) cell = "(empty)";
@@ -109,9 +109,18 @@ std::string_view reason_to_skip(const Row& row, const RegisterColumns& columns, 
   return has_cancelling_remark(row, reading) ? "cancelled" : "";
 }
 
-std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) {
-  for (std::size_t at = 0; at < columns.all().size(); ++at) {
-    const auto& [label, key, field, is_detail] = columns.all()[at];
+std::optional<Error> row_fault(Row& row, const RegisterColumns& columns) {
+  const std::size_t names = columns.size();
+  while (row.cells.size() > names && trimmed(row.cells.back()).empty()) row.cells.pop_back();
+  if (row.cells.size() != names)
+    return Error{Reason::BAD_REQUEST, "row",
+                 "the row has " + std::to_string(row.cells.size()) + " cells, but there are " + std::to_string(names) +
+                     " column headings",
+                 row.cells.size() > names ? "If a cell contains a comma, put the cell in quotation marks, or save "
+                                            "the file with semicolons as separators."
+                                          : "Add the missing cells."};
+  for (std::size_t at = 0; at < columns.size(); ++at) {
+    const auto& [label, key, field, is_detail] = columns[at];
     const bool is_figure = can_sum(field) || is_date_field(field);
     if (row.is_exact(at) && is_rounded_number(cell_text(row, at)) && columns.holds(at, "seals")) {
       return Error{
@@ -137,11 +146,6 @@ std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns) 
                  "Convert the amounts, and enter ct or USD here."};
   }
   return std::nullopt;
-}
-
-void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading) {
-  const std::string text = "Some cells in this column are empty. Do they repeat the value above, or have no value?";
-  reading.ask({"empty", label, "empty_cells", {}, text, {"above", "none"}, blocking});
 }
 
 std::optional<Error> empty_date_fault(const ReadColumn& column, std::uint64_t line, SheetReading& reading) {
@@ -192,16 +196,16 @@ Error unknown_choice(const std::string& key, const std::string& cell, std::vecto
   return {Reason::FIELD_OUT_OF_RANGE, key, statement, "Write one of these words." + hint};
 }
 
-Error unknown_value(const ReadColumn& column, const std::string& cell, std::string_view what, SheetReading& reading) {
+Error unknown_value(std::string_view key, const std::string& cell, std::string_view what, SheetReading& reading) {
   RegisterMap::Answers& answers = reading.map.values;
   const auto refused = std::ranges::find_if(answers, [&](const auto& answer) {
     const bool is_about_company = answer.second == kNoValue || has_pseudonym_form(answer.second);
     return what == "unknown_country" && (answer.first == cell || answer.second == cell) && !is_about_company &&
            !known_country_of(answer.second, {});
   });
-  Question question{"values", cell, what, {{"field", column.key}}};
+  Question question{"values", cell, what, {{"field", key}}};
   question.text =
-      "\"" + excerpt_of(cell) + "\" is not a valid value for " + column.key + ". Which code does it stand for?";
+      "\"" + excerpt_of(cell) + "\" is not a valid value for " + std::string(key) + ". Which code does it stand for?";
   if (refused != answers.end()) {
     question.name = refused->first;
     question.values["refused"] = refused->second;
@@ -211,10 +215,10 @@ Error unknown_value(const ReadColumn& column, const std::string& cell, std::stri
   }
   if (is_utf8(question.name)) reading.ask(std::move(question), kUnknownCodesMax);
   if (what == "unknown_country")
-    return {Reason::FIELD_OUT_OF_RANGE, column.key,
+    return {Reason::FIELD_OUT_OF_RANGE, key,
             quoted_excerpt(cell) + " is not a known country name or code in the scheme",
             "Write the name in full, such as Botswana."};
-  return {Reason::FIELD_OUT_OF_RANGE, column.key, quoted_excerpt(cell) + " is not a valid code",
+  return {Reason::FIELD_OUT_OF_RANGE, key, quoted_excerpt(cell) + " is not a valid code",
           "Enter the code that the ledger has for it, and not a name."};
 }
 

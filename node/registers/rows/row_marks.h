@@ -17,12 +17,11 @@ namespace kimberlite::registers {
 /// If the meaning of a mark is unknown, adds a question to `reading` and skips the row.
 std::string_view reason_to_skip(const Row& row, const RegisterColumns& columns, SheetReading& reading);
 
-/// Returns an error if a column of units names another unit than carats or US dollars for this row, or if the file
-/// holds a formula, scientific notation or a rounded seal number instead of a value.
-std::optional<Error> mark_fault(const Row& row, const RegisterColumns& columns);
+/// Drops surplus empty cells at the end of the row. Returns an error if the row still has too many or too few cells, if
+/// a column of units names another unit than carats or US dollars for it, or if the file holds a formula, scientific
+/// notation or a rounded seal number instead of a value.
+std::optional<Error> row_fault(Row& row, const RegisterColumns& columns);
 
-/// Asks whether the empty cells of a column repeat the value above them.
-void ask_about_empty_column(const std::string& label, bool blocking, SheetReading& reading);
 /// Settles a row that is left without a date that defaults to today. Adds a blocking question if the user has not said
 /// what that means. Returns an error if the answer gives the row no date.
 std::optional<Error> empty_date_fault(const ReadColumn& column, std::uint64_t line, SheetReading& reading);
@@ -36,6 +35,6 @@ Error unknown_choice(const std::string& key, const std::string& cell, std::vecto
 
 /// Adds a question about what the text of a cell stands for, and returns the error for its row. `what` is
 /// "unknown_country" or "unknown_code".
-Error unknown_value(const ReadColumn& column, const std::string& cell, std::string_view what, SheetReading& reading);
+Error unknown_value(std::string_view key, const std::string& cell, std::string_view what, SheetReading& reading);
 
 }  // namespace kimberlite::registers

@@ -3,6 +3,7 @@
 #include <google/protobuf/message.h>
 #include <google/protobuf/reflection.h>
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <set>
@@ -10,6 +11,8 @@
 #include <utility>
 
 #include "kimberlite/v1/event.pb.h"
+#include "node/registers/mapping/column_fields.h"
+#include "proto/base/decimal.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"
 
@@ -25,8 +28,7 @@ std::string lines_of(const ImportLine& first, const ImportLine& next) {
 
 /// Returns the event's list of goods, whose entries have their own carats and dollars, or null if it has none.
 const FieldDescriptor* goods_of(const EventKind& event) {
-  for (int index = 0; index < event.type->field_count(); ++index) {
-    const FieldDescriptor* field = event.type->field(index);
+  for (const FieldDescriptor* field : fields_in(*event.type)) {
     const bool is_list = field->is_repeated() && field->message_type() != nullptr;
     if (is_list && field->message_type()->FindFieldByName("value_cents") != nullptr) return field;
   }
@@ -46,11 +48,11 @@ class RowJoiner {
     if (adds_goods && entries(more_) == 0)
       return fail(Reason::BAD_REQUEST, json_name(*goods_), "lists no goods",
                   "Enter its HS code or, if that row is a total, write Total in it.");
+    // The first row of a re-export may have the value of all its sources.
+    const bool is_source_without_value = states(more_, "sources") && !states(more_, "value_cents");
     for (const char* name : {"weight_centicarats", "value_cents"}) {
-      // The first row of a re-export may have the value of all its sources.
-      if (!adds_goods || states(into_, name) == states(more_, name) ||
-          (is_source_without_value() && states(into_, name)))
-        continue;
+      if (!adds_goods || states(into_, name) == states(more_, name)) continue;
+      if (is_source_without_value && states(into_, name)) continue;
       return fail(Reason::BAD_REQUEST, json_name(*type.FindFieldByName(name)),
                   "states this amount and the first does not, or the reverse", "Enter it in every row of goods.");
     }
@@ -58,15 +60,15 @@ class RowJoiner {
       return fail(Reason::BAD_REQUEST, json_name(*goods_),
                   "repeats the carats and value, which could be the total or the amount for each HS code",
                   "Put all goods in one row, each as CODE:CARATS:USD.");
-    for (int index = 0; index < type.field_count(); ++index) {
-      const FieldDescriptor* field = type.field(index);
+    boost::json::object above = message_to_json(into_);
+    boost::json::object below = message_to_json(more_);
+    for (const FieldDescriptor* field : fields_in(type)) {
       if (is_split_ && is_amount(*field) && has(into_, *field) != has(more_, *field))
         return fail(Reason::BAD_REQUEST, json_name(*field),
                     "states this received amount and the first does not, or the reverse",
                     "Enter it in every row of the certificate, or in none.");
       if (field->is_repeated() || !has(more_, *field) || !has(into_, *field)) continue;
-      const bool same = number(into_, *field) == number(more_, *field) &&
-                        message_to_json(into_)[json_name(*field)] == message_to_json(more_)[json_name(*field)];
+      const bool same = above[json_name(*field)] == below[json_name(*field)];
       if (is_count(*field) && same)
         return fail(Reason::BAD_REQUEST, json_name(*field),
                     "repeats the number of parcels, which could mean the same parcels or additional ones",
@@ -88,14 +90,6 @@ class RowJoiner {
     return field != nullptr &&
            (field->is_repeated() ? message.GetReflection()->FieldSize(message, field) > 0 : has(message, *field));
   }
-  [[nodiscard]] bool is_source_without_value() const {
-    return states(more_, "sources") && !states(more_, "value_cents");
-  }
-  static std::int64_t number(const Message& message, const FieldDescriptor& field) {
-    if (field.cpp_type() == FieldDescriptor::CPPTYPE_INT64) return message.GetReflection()->GetInt64(message, &field);
-    if (field.cpp_type() == FieldDescriptor::CPPTYPE_UINT32) return message.GetReflection()->GetUInt32(message, &field);
-    return 0;
-  }
   [[nodiscard]] int entries(const Message& message) const {
     return message.GetReflection()->FieldSize(message, goods_);
   }
@@ -110,10 +104,8 @@ class RowJoiner {
   }
 
   [[nodiscard]] bool has_same_amounts() const {
-    const auto& type = *into_.GetDescriptor();
-    for (int index = 0; index < type.field_count(); ++index)
-      if (is_amount(*type.field(index)) && number(into_, *type.field(index)) != number(more_, *type.field(index)))
-        return false;
+    for (const FieldDescriptor* field : fields_in(*into_.GetDescriptor()))
+      if (is_amount(*field) && figure_in(into_, *field) != figure_in(more_, *field)) return false;
     return true;
   }
 
@@ -129,18 +121,16 @@ class RowJoiner {
       if (code(entry) != code(added)) continue;
       for (int part = 1; part < type.field_count(); ++part)
         entry.GetReflection()->SetInt64(&entry, type.field(part),
-                                        number(entry, *type.field(part)) + number(added, *type.field(part)));
+                                        figure_in(entry, *type.field(part)) + figure_in(added, *type.field(part)));
       return reflection.RemoveLast(&into_, goods_);
     }
   }
 
   void add_all(const google::protobuf::Descriptor& type) {
     std::map<const FieldDescriptor*, std::int64_t> sums;
-    for (int index = 0; index < type.field_count(); ++index) {
-      const FieldDescriptor* field = type.field(index);
+    for (const FieldDescriptor* field : fields_in(type))
       if (!field->is_repeated() && (is_amount(*field) || is_count(*field)))
-        sums[field] = number(into_, *field) + number(more_, *field);
-    }
+        sums[field] = figure_in(into_, *field) + figure_in(more_, *field);
     // MergeFrom fills in the fields that the first row omitted, and appends to its lists.
     into_.MergeFrom(more_);
     if (goods_ != nullptr && entries(more_) > 0) join_equal_goods();
@@ -216,6 +206,34 @@ void reject_duplicate_numbers(std::vector<ImportLine>& lines) {
     reject_line(*before->second, fault);
     reject_line(line, fault);
   }
+}
+
+Result<void> join_stated(v1::CertificateRecord& first, const v1::CertificateRecord& next) {
+  const boost::json::object above = message_to_json(first);
+  for (const auto& [key, value] : message_to_json(next)) {
+    const bool adds_up = value.is_array() || key == "carats" || key == "usd" || key == "parcels";
+    if (!adds_up && above.contains(key) && above.at(key) != value)
+      return fail(Reason::BAD_REQUEST, key, "the rows of this certificate have different values in this field",
+                  "Use the same value in all of them.");
+  }
+  const auto sum = [](std::int64_t one, std::int64_t other) {
+    return one == other ? one : checked_add(one, other).value_or(one);
+  };
+  v1::CertificateRecord more = next;
+  more.set_weight_centicarats(sum(first.weight_centicarats(), next.weight_centicarats()));
+  more.set_value_cents(sum(first.value_cents(), next.value_cents()));
+  more.set_parcels(static_cast<std::uint32_t>(sum(first.parcels(), next.parcels())));
+  more.clear_hs_lines();
+  for (const v1::HsLine& goods : next.hs_lines()) {
+    const auto is_same = [&](const v1::HsLine& one) { return one.SerializeAsString() == goods.SerializeAsString(); };
+    if (std::none_of(first.hs_lines().begin(), first.hs_lines().end(), is_same)) *more.add_hs_lines() = goods;
+  }
+  first.MergeFrom(more);
+  for (auto* list : {first.mutable_origins(), first.mutable_seals()}) {
+    const std::set<std::string> distinct(list->begin(), list->end());
+    list->Assign(distinct.begin(), distinct.end());
+  }
+  return {};
 }
 
 }  // namespace kimberlite::registers

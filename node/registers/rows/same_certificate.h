@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "kimberlite/v1/state.pb.h"
 #include "node/registers/import_line.h"
 #include "proto/messages/schema.h"
 
@@ -12,6 +13,10 @@ namespace kimberlite::registers {
 /// Sets `first.fault` if either row has an error, or if the rows are contradictory or ambiguous.
 /// `is_split` is true for a receipt whose rows are known to hold different goods.
 void join_rows(ImportLine& first, ImportLine next, const EventKind& event, bool is_split, FilledFieldSets& field_sets);
+
+/// Adds a further row of the same certificate. Lists are united, and figures are added up unless they repeat. Fails
+/// with BAD_REQUEST if the rows differ in another field.
+Result<void> join_stated(v1::CertificateRecord& first, const v1::CertificateRecord& next);
 
 /// Sets a fault on all lines that share a certificate number. Adjacent rows with the same number are already joined, so
 /// a remaining duplicate is a typing error.

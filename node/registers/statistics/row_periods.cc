@@ -35,7 +35,7 @@ RowPeriods::RowPeriods(const Table& table, const RegisterColumns& columns, Sheet
   }
   if (highest == 0 || highest > 2) return;
   const std::size_t column = columns.find(reading.map.has_key("quarter") ? "quarter" : "period");
-  const std::string& label = columns.all()[column].label;
+  const std::string& label = columns[column].label;
   const std::string_view answer = answer_in(reading.map.notation, label);
   if (answer == "quarters") return;
   production_parts_ = Kind::kHalfYear;

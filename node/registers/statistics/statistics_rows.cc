@@ -1,5 +1,4 @@
-#include "node/registers/statistics/statistics_rows.h"
-
+// Reads a table of statistics. See row_readers.h.
 #include <algorithm>
 #include <array>
 #include <map>
@@ -14,11 +13,9 @@
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
-#include "node/registers/rows/event_sheet.h"
-#include "node/registers/rows/register_sums.h"
 #include "node/registers/rows/row_marks.h"
+#include "node/registers/rows/row_readers.h"
 #include "node/registers/sheet/row_content.h"
-#include "node/registers/sheet/side_text.h"
 #include "node/registers/statistics/report_figures.h"
 #include "node/registers/statistics/row_periods.h"
 #include "proto/base/decimal.h"
@@ -53,19 +50,13 @@ struct Report {
   std::set<std::pair<std::string_view, std::string>> filled_figures;  ///< the flows and keys that some row has
 };
 
-class StatisticsReader {
+class StatisticsReader : public RowReader {
  public:
   StatisticsReader(const Table& table, const ReadingOptions& options, SheetReading& reading)
-      : table_(table),
-        options_(options),
-        reading_(reading),
-        columns_(table, reading),
-        periods_(table, columns_, reading),
-        sums_(columns_),
-        side_text_(reading.map, reading) {}
+      : RowReader(table, options, reading), periods_(table, columns_, reading) {}
 
-  std::vector<ImportLine> run() {
-    for (const Row& row : table_.rows) process_row(row);
+  std::vector<ImportLine> run(const std::vector<Row>& rows) {
+    for (const Row& row : rows) process_row(row);
     hold_back_incomplete_reports();
     ask_about_absent_flows();
     std::vector<ImportLine> lines;
@@ -111,9 +102,9 @@ class StatisticsReader {
 
   /// Returns a copy of the row in which the user's answer "above" has been applied.
   Row with_values_above(Row row) {
-    row.cells.resize(std::max(row.cells.size(), table_.names.size()));
-    for (std::size_t at = 0; at < columns_.all().size(); ++at) {
-      const auto& [label, key, field, is_detail] = columns_.all()[at];
+    row.cells.resize(std::max(row.cells.size(), columns_.size()));
+    for (std::size_t at = 0; at < columns_.size(); ++at) {
+      const auto& [label, key, field, is_detail] = columns_[at];
       if (!is_value_key(key) || can_sum(field)) continue;
       std::string cell = columns_.value_or_above(row, at);
       if (cell_text(row, at).empty()) row.cells[at] = std::move(cell);
@@ -167,14 +158,11 @@ class StatisticsReader {
   /// Asks about each empty cell below a filled one, because the two may have been merged. Without its half-year or
   /// quarter, a row would pass for a whole year, so that question blocks the import.
   void ask_about_empty_cells(const Row& row) {
-    if (problem_column(table_.names) < table_.names.size()) return;
     for (const std::string_view key : kReportKeys) {
       if (!text_of(row, key).empty()) filled_keys_.insert(key);
       if (!text_of(row, key).empty() || !filled_keys_.contains(key)) continue;
       if (key == "partner" && flow_of_row(row, columns_, reading_.map) == kProductionFlow) continue;
-      const std::string& label = columns_.all()[columns_.find(key)].label;
-      if (!reading_.map.empty.contains(label))
-        ask_about_empty_column(label, key == "half_year" || key == "quarter", reading_);
+      columns_.ask_about_empty_cells(columns_.find(key), key == "half_year" || key == "quarter");
     }
   }
 
@@ -184,7 +172,7 @@ class StatisticsReader {
     if (text.empty())
       return fail(Reason::BAD_REQUEST, "actor", "the row names no country", "Enter one, such as Botswana.");
     const auto country = country_of(text, options_.participants);
-    if (!country) return std::unexpected(unknown_value({"", "actor"}, text, "unknown_country", reading_));
+    if (!country) return std::unexpected(unknown_value("actor", text, "unknown_country", reading_));
     // A member state's own figures are not those of the participant that represents it, so it keeps its own code.
     return country->member_state.empty() ? country->code : country->member_state;
   }
@@ -228,8 +216,8 @@ class StatisticsReader {
     Figures figures{};
     const auto places = figure_columns(part);
     for (std::size_t at = 0; at < figures.size(); ++at) {
-      if (places.at(at) == columns_.all().size() || (at == 0 && report.event == kProductionEvent)) continue;
-      const auto& [label, key, field, is_detail] = columns_.all()[places.at(at)];
+      if (places.at(at) == columns_.size() || (at == 0 && report.event == kProductionEvent)) continue;
+      const auto& [label, key, field, is_detail] = columns_[places.at(at)];
       if (row.is_merged(places.at(at)))
         return fail(Reason::BAD_AMOUNT, key, "one cell is merged across several rows", "Enter each row's own figure.");
       if (columns_.value(row, places.at(at)).empty()) {
@@ -261,7 +249,7 @@ class StatisticsReader {
     if (partner.empty())
       return fail(Reason::BAD_REQUEST, "partner", "the row names no trading partner", "Enter one, such as India.");
     const auto country = known_country_of(partner, options_.participants);
-    if (!country) return std::unexpected(unknown_value({"", "partner"}, partner, "unknown_country", reading_));
+    if (!country) return std::unexpected(unknown_value("partner", partner, "unknown_country", reading_));
     if (std::string notice = representation_notice(*country, options_.participants); !notice.empty())
       reading_.notices.insert(std::move(notice));
     figures.partner = country->code;
@@ -270,8 +258,7 @@ class StatisticsReader {
   }
 
   Result<void> add_row(Row written, const Row& row, const std::vector<std::string_view>& parts, Report& report) {
-    if (auto fault = check_row_width(written, table_.names.size())) return std::unexpected(*std::move(fault));
-    if (auto fault = mark_fault(row, columns_)) return std::unexpected(*std::move(fault));
+    if (auto fault = row_fault(written, columns_)) return std::unexpected(*std::move(fault));
     for (const std::string_view part : parts) {
       FigureRow figures{.line = row.line, .flow = part.empty() ? flow_of_row(row, columns_, reading_.map) : part};
       const WrittenPeriod period = *periods_.period_of(row, figures.flow == kProductionFlow);
@@ -426,14 +413,7 @@ class StatisticsReader {
     return line;
   }
 
-  const Table& table_;
-  const ReadingOptions& options_;
-  SheetReading& reading_;
-  RegisterColumns columns_;
   RowPeriods periods_;
-  RegisterSums sums_;
-  SideText side_text_;
-  FilledFieldSets field_sets_;
   std::vector<Report> reports_;
   std::map<std::pair<std::string, std::string>, std::size_t> places_;  ///< index in `reports_` by actor and period
   std::optional<std::size_t> last_report_;  ///< index of the report of the last row with figures
@@ -446,7 +426,7 @@ class StatisticsReader {
 }  // namespace
 
 std::vector<ImportLine> read_statistics_rows(const Table& table, const ReadingOptions& options, SheetReading& reading) {
-  return StatisticsReader(table, options, reading).run();
+  return StatisticsReader(table, options, reading).run(table.rows);
 }
 
 }  // namespace kimberlite::registers

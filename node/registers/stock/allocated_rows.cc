@@ -38,8 +38,8 @@ std::optional<std::int32_t> day_of_allocation(const ImportLine& line) {
 /// A stored map may ignore a column about which the user was never asked.
 std::optional<Error> unread_source_fault(const std::string& own_number, const Row& row, const RegisterColumns& columns,
                                          const RegisterMap& map) {
-  for (std::size_t at = 0; at < columns.all().size(); ++at) {
-    const ReadColumn& column = columns.all()[at];
+  for (std::size_t at = 0; at < columns.size(); ++at) {
+    const ReadColumn& column = columns[at];
     if (!column.key.empty() || !map.has_column(column.label) || map.is_dismissed(column.label) ||
         is_ledger_heading(column.label))
       continue;

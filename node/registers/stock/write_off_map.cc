@@ -100,18 +100,6 @@ void assign_write_off_key(const std::string& key, const std::vector<std::string>
 
 }  // namespace
 
-std::vector<std::string> write_off_keys() {
-  return {"trader",
-          std::string(kWriteOffDateKey),
-          "year",
-          "kind",
-          "carats",
-          std::string(kSourcesKey),
-          std::string(kOriginKey),
-          std::string(kReferenceKey),
-          "cause"};
-}
-
 std::string write_off_kind_of(std::string_view cell) {
   const auto* const found =
       std::ranges::find_if(kWriteOffKinds, [&](const auto& kind) { return is_word(kind.first, cell); });
@@ -164,24 +152,23 @@ Result<void> map_write_offs(const Table& table, const RegisterMap& known, SheetR
     return one.first != "kind" && one.first != "trader" && one.first != kOriginKey && one.first != "cause";
   });
   const std::vector<std::string> labels = column_labels(table.names);
-  const std::vector<std::string> keys = write_off_keys();
   std::vector<WriteOffHeading> headings = write_off_headings(table);
   for (std::size_t at = 0; at < labels.size(); ++at) {
     std::string key = known.key_of(labels[at]);
-    if (key == kUndecidedKey || (is_value_key(key) && std::ranges::count(keys, key) == 0) ||
+    if (key == kUndecidedKey || (is_value_key(key) && std::ranges::count(kWriteOffKeys, key) == 0) ||
         (key == "carats" && names_polished_goods(labels[at])))
       key.clear();
     if (!key.empty() || known.is_dismissed(labels[at])) headings[at] = {};
     if (has_place_in_map(table, at)) map.columns.emplace_back(labels[at], std::move(key));
   }
-  for (const std::string& key : keys) {
+  for (const std::string_view key : kWriteOffKeys) {
     std::vector<std::string> candidates;
     for (const bool is_explicit : {true, false}) {
       if (map.has_key(key) || !candidates.empty()) break;
       for (std::size_t at = 0; at < labels.size(); ++at)
         if (headings[at].key == key && headings[at].is_explicit == is_explicit) candidates.push_back(labels[at]);
     }
-    assign_write_off_key(key, candidates, reading);
+    assign_write_off_key(std::string(key), candidates, reading);
   }
   return {};
 }

@@ -2,10 +2,12 @@
 // which words such as "Reason" or "Company" mean something else. Thread-safe: pure.
 #pragma once
 
+#include <array>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/reading.h"
 #include "node/registers/sheet/table.h"
@@ -18,8 +20,9 @@ inline constexpr std::string_view kWriteOffDateKey = "write_off_date";
 /// The key of the office's own reference, which tells equal rows apart. Only its digest goes on the ledger.
 inline constexpr std::string_view kReferenceKey = "reference";
 
-/// Returns the keys that supply a write-off.
-std::vector<std::string> write_off_keys();
+/// The keys that supply a write-off.
+inline constexpr std::array<std::string_view, 9> kWriteOffKeys{
+    "trader", kWriteOffDateKey, "year", "kind", "carats", kSourcesKey, kOriginKey, kReferenceKey, "cause"};
 
 /// Returns true if the table's headings, title or reasons show that it lists write-offs.
 bool lists_write_offs(const Table& table);

@@ -1,5 +1,4 @@
-#include "node/registers/stock/write_off_rows.h"
-
+// Reads a sheet of write-offs. See row_readers.h.
 #include <cstddef>
 #include <memory>
 #include <optional>
@@ -13,13 +12,10 @@
 #include "node/registers/mapping/headings.h"
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/rows/cell_values.h"
-#include "node/registers/rows/company_cells.h"
-#include "node/registers/rows/event_sheet.h"
 #include "node/registers/rows/origin_cells.h"
-#include "node/registers/rows/register_columns.h"
-#include "node/registers/rows/register_rows.h"
 #include "node/registers/rows/register_sums.h"
 #include "node/registers/rows/row_marks.h"
+#include "node/registers/rows/row_readers.h"
 #include "node/registers/sheet/row_content.h"
 #include "node/registers/sheet/side_text.h"
 #include "node/registers/stock/allocated_rows.h"
@@ -38,7 +34,7 @@ Error unknown_write_off_kind(const std::string& cell, SheetReading& reading) {
 }
 
 /// Returns the error for a row that lacks the value, or nullopt if the value is optional.
-std::optional<Error> missing_write_off_value(const std::string& key) {
+std::optional<Error> missing_write_off_value(std::string_view key) {
   if (key == "carats")
     return Error{Reason::BAD_AMOUNT, key, "the row has no rough weight, and a polished weight never replaces it",
                  "Enter the weight before polishing in a column \"Rough carats\"."};
@@ -50,17 +46,9 @@ std::optional<Error> missing_write_off_value(const std::string& key) {
                "Enter one, such as polished, in a column \"Reason\"."};
 }
 
-class WriteOffReader {
+class WriteOffReader : public RowReader {
  public:
-  WriteOffReader(const Table& table, const ReadingOptions& options, SheetReading& reading)
-      : participants_(options.participants),
-        reading_(reading),
-        event_(*event_kind_named(kWriteOffEvent)),
-        columns_(table, reading),
-        companies_(options, reading),
-        sums_(columns_),
-        side_text_(reading.map, reading),
-        has_failed_rows_(problem_column(table.names) < table.names.size()) {}
+  using RowReader::RowReader;
 
   void read(Row row, std::vector<ImportLine>& lines) {
     if (is_total(row)) {
@@ -68,18 +56,18 @@ class WriteOffReader {
       return side_text_.review_total(row);
     }
     const std::size_t weight = columns_.find("carats");
-    if (weight < columns_.all().size() && is_nil_return(cell_text(row, weight))) row.cells[weight].assign(1, '0');
+    if (weight < columns_.size() && is_nil_return(cell_text(row, weight))) row.cells[weight].assign(1, '0');
     std::string_view skipped = reason_to_skip(row, columns_, reading_);
     if (skipped.empty() && columns_.value_or_above(row, columns_.find("kind")) == kSkip) {
       skipped = "no_write_off";
       // The next row may repeat this one's company or date.
-      for (const std::string& key : write_off_keys()) columns_.value_or_above(row, columns_.find(key));
+      for (const std::string_view key : kWriteOffKeys) columns_.value_or_above(row, columns_.find(key));
     }
     sums_.add(row, skipped.empty());
     if (skipped == "cancelled" || skipped == kHiddenRows) keep_withdrawn(row);
     if (!skipped.empty()) return reading_.skip(row.line, skipped);
     ImportLine line = line_of(row);
-    if (weight < columns_.all().size() && row.cells.size() == columns_.all().size() &&
+    if (weight < columns_.size() && row.cells.size() == columns_.size() &&
         columns_.amount(row, weight).value_or(1) == 0) {
       if (line.event) reading_.withdrawn.push_back(std::move(line));
       return reading_.skip(row.line, "no_figures");
@@ -135,45 +123,38 @@ class WriteOffReader {
   ImportLine line_of(Row& row) {
     ImportLine line{.number = row.line, .last = row.line, .action = std::string(kWriteOffEvent)};
     line.fields["action"] = kWriteOffEvent;
-    const auto keep_first = [&](std::optional<Error> fault) {
-      if (!line.fault) line.fault = std::move(fault);
-    };
-    keep_first(check_row_width(row, columns_.all().size()));
-    keep_first(mark_fault(row, columns_));
+    line.fault = row_fault(row, columns_);
     ValueMarks marks;
-    for (const std::string& key : write_off_keys()) keep_first(read_cell(key, value_of(row, key, marks), line, marks));
-    keep_first(companies_.name_in_causes(line.fields));
-    if (!line.fault) parse_line_event(line, columns_.notations(), shared_);
-    if (line.event) shared_.record_marks(line, std::move(marks));
+    for (const std::string_view key : kWriteOffKeys)
+      line.keep_first(read_cell(key, value_of(row, key, marks), line, marks));
+    line.keep_first(companies_.name_in_causes(line.fields));
+    if (!line.fault) parse_line_event(line, columns_.notations(), field_sets_);
+    if (line.event) field_sets_.record_marks(line, std::move(marks));
     return line;
   }
 
   /// Returns the row's cell, the cell above it or the default.
-  std::string value_of(const Row& row, const std::string& key, ValueMarks& marks) {
+  std::string value_of(const Row& row, std::string_view key, ValueMarks& marks) {
     const std::size_t column = columns_.find(key);
     std::string cell = columns_.value_or_above(row, column);
-    for (std::size_t at = column + 1; at < columns_.all().size(); ++at)
-      if (columns_.all()[at].key == key && !cell_text(row, at).empty())
-        cell.append("\n").append(columns_.value(row, at));
+    for (std::size_t at = column + 1; at < columns_.size(); ++at)
+      if (columns_[at].key == key && !cell_text(row, at).empty()) cell.append("\n").append(columns_.value(row, at));
     if (const auto mark = columns_.mark_of(row, column)) marks.emplace(key, *mark);
     if (!cell.empty()) return cell == "-" ? std::string() : cell;
-    if (column < columns_.all().size() && (key == "trader" || key == "kind" || key == kWriteOffDateKey)) {
-      const std::string& label = columns_.all()[column].label;
-      if (!has_failed_rows_ && !reading_.map.empty.contains(label))
-        ask_about_empty_column(label, key == "trader", reading_);
-    }
+    if (column < columns_.size() && (key == "trader" || key == "kind" || key == kWriteOffDateKey))
+      columns_.ask_about_empty_cells(column, key == "trader");
     marks.emplace(key, ValueMark::kDefault);
     return std::string(answer_in(reading_.map.defaults, key));
   }
 
-  std::optional<Error> read_cell(const std::string& key, std::string cell, ImportLine& line, ValueMarks& marks) {
+  std::optional<Error> read_cell(std::string_view key, std::string cell, ImportLine& line, ValueMarks& marks) {
     if (key == kSourcesKey && cell.empty()) {
       line.fields[kAllocatedKey] = true;
       marks.emplace(kAllocatedKey, ValueMark::kDerived);
     }
     if (cell.empty() || key == "year") return missing_write_off_value(key);
     if (!is_utf8(cell)) return not_utf8_error(key);
-    if (key == kOriginKey) return read_origin_cell(cell, event_, participants_, reading_, line.fields, marks);
+    if (key == kOriginKey) return read_origin_cell(cell, event_, options_.participants, reading_, line.fields, marks);
     if (key == kReferenceKey) {
       // A spreadsheet drops the leading zeros of a number, and some programs add a decimal.
       if (cell.ends_with(".0")) cell.erase(cell.rfind('.'));
@@ -181,10 +162,8 @@ class WriteOffReader {
       return std::nullopt;
     }
     if (key == "trader") {
-      const ResolvedCompany company = companies_.resolve(event_, {.key = key, .text = std::move(cell)}, {});
-      if (!company.pseudonym.empty()) line.fields[key] = company.pseudonym;
-      if (company.mark) marks.emplace(key, *company.mark);
-      return company.fault;
+      CompanyCell company{.key = std::string(key), .text = std::move(cell)};
+      return companies_.resolve(event_, company, {}, line.fields, marks);
     }
     if (key == "kind") {
       if (write_off_kind_of(cell).empty()) return unknown_write_off_kind(cell, reading_);
@@ -196,15 +175,7 @@ class WriteOffReader {
     return store_cell(column_field(event_, key), cell, key, line.fields);
   }
 
-  const ParticipantNames& participants_;
-  SheetReading& reading_;
-  const EventKind& event_;
-  RegisterColumns columns_;
-  CompanyCells companies_;
-  RegisterSums sums_;
-  SideText side_text_;
-  FilledFieldSets shared_;
-  bool has_failed_rows_;
+  const EventKind& event_ = *event_kind_named(kWriteOffEvent);
   std::vector<Row> withdrawn_;
 };
 
@@ -220,8 +191,7 @@ std::vector<ImportLine> read_write_off_rows(Table table, const ReadingOptions& o
   std::vector<ImportLine> lines;
   for (Row& row : table.rows) reader.read(std::move(row), lines);
   reader.read_withdrawn();
-  for (const ImportLine& line : lines)
-    if (line.event) add_to_totals(*line.event, reading.totals);
+  for (const ImportLine& line : lines) add_to_totals(line, reading.totals);
   return lines;
 }
 
