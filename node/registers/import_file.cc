@@ -25,24 +25,6 @@ namespace {
 constexpr std::string_view kGenesisActor = "GENESIS";
 constexpr std::size_t kFormatSniffBytes = 4096;  // format detection looks at this many bytes
 
-/// Parses `line.fields` into `line.event`. If the line comes from a spreadsheet (`of_sheet`), goods may be given as an
-/// HS code without amounts.
-void read_event(ImportLine& line, const Notations& notations, bool of_sheet, FilledFieldSets& field_sets) {
-  if (line.fault || event_kind_named(line.action) == nullptr || line.actor == kGenesisActor) return;
-  // An event sheet ignores unknown columns, one of which could have the sources.
-  if (line.action == kWriteOffEvent && !of_sheet && line.expect.empty() && !line.fields.contains("sources"))
-    line.fields.emplace(kAllocatedKey, true);
-  parse_line_event(line, notations, field_sets, of_sheet);
-}
-
-/// Returns the number of lines that are not blank.
-std::size_t count_lines(std::string_view text) {
-  std::size_t lines = 0;
-  for (std::size_t at = text.find_first_not_of(" \t\r\n"); at != std::string_view::npos; ++lines)
-    at = text.find_first_not_of(" \t\r\n", text.find('\n', at));
-  return lines;
-}
-
 std::vector<ImportLine> read_ndjson(std::string_view text) {
   std::vector<ImportLine> lines;
   std::uint64_t number = 0;
@@ -50,8 +32,7 @@ std::vector<ImportLine> read_ndjson(std::string_view text) {
     const std::string_view row = take_line(text);
     ++number;
     if (row.find_first_not_of(" \t\r") == std::string_view::npos) continue;
-    ImportLine line;
-    line.number = line.last = number;
+    ImportLine& line = lines.emplace_back(ImportLine{.number = number, .last = number});
     if (!is_utf8(row)) {
       line.fault = Error{Reason::NOT_UTF8, "json", "the line is not valid UTF-8",
                          "Save the file as UTF-8, or name its encoding, as in --encoding windows-1252."};
@@ -60,7 +41,6 @@ std::vector<ImportLine> read_ndjson(std::string_view text) {
     } else {
       line.fault = object.error();
     }
-    lines.push_back(std::move(line));
   }
   return lines;
 }
@@ -75,33 +55,37 @@ Notations notations_of(const std::vector<ImportLine>& lines) {
   return learner.learned();
 }
 
-/// Returns true if any line begins with '{' and ends with '}'.
-bool has_object_line(std::string_view text) {
-  while (!text.empty()) {
-    const std::string_view row = take_line(text);
+/// Fails if the text has too many lines that are not blank, or if none of them begins with '{' and ends with '}'.
+Result<void> check_ndjson(std::string_view text) {
+  std::size_t lines = 0;
+  bool has_object = false;
+  for (std::string_view rest = text; !rest.empty();) {
+    const std::string_view row = take_line(rest);
     const std::size_t first = row.find_first_not_of(" \t\r");
-    if (first != std::string_view::npos && row[first] == '{' && row[row.find_last_not_of(" \t\r")] == '}') return true;
+    if (first == std::string_view::npos) continue;
+    if (++lines > kRowsMax) return too_many_rows_error();
+    has_object = has_object || (row[first] == '{' && row[row.find_last_not_of(" \t\r")] == '}');
   }
-  return false;
+  if (lines == 0 || has_object) return {};
+  if (const char first = text[text.find_first_not_of(" \t\r\n")]; first == '[' || first == '{')
+    return fail(Reason::BAD_REQUEST, "file", "no line of the file is a complete JSON object",
+                "Put each event on its own line, as {...}, without enclosing brackets or commas between events.");
+  return fail(Reason::BAD_REQUEST, "file", "no line of the file is a JSON object",
+              "If the file is CSV, give it a name that ends in .csv, or use --format csv.");
 }
 
-/// Returns the error message for a file in which no line is a JSON object. REQUIRES: the text is not blank.
-Explanation not_ndjson_message(std::string_view text) {
-  const std::size_t first = text.find_first_not_of(" \t\r\n");
-  if (text[first] == '[' || text[first] == '{')
-    return {"no line of the file is a complete JSON object",
-            "Put each event on its own line, as {...}, without enclosing brackets or commas between events."};
-  return {"no line of the file is a JSON object",
-          "If the file is CSV, give it a name that ends in .csv, or use --format csv."};
-}
-
+/// Parses the `fields` of each line. In a spreadsheet (`of_sheet`), goods may be given as an HS code without amounts.
 void read_events(ImportFile& file, const ParticipantNames& participants, bool of_sheet) {
   for (ImportLine& line : file.lines) read_line_metadata(line);
   file.has_expectations = std::ranges::any_of(file.lines, [](const ImportLine& line) { return !line.expect.empty(); });
   const Notations notations = notations_of(file.lines);
   FilledFieldSets field_sets;
   for (ImportLine& line : file.lines) {
-    read_event(line, notations, of_sheet, field_sets);
+    if (line.fault || event_kind_named(line.action) == nullptr || line.actor == kGenesisActor) continue;
+    // An event sheet ignores unknown columns, one of which could have the sources.
+    if (line.action == kWriteOffEvent && !of_sheet && line.expect.empty() && !line.fields.contains("sources"))
+      line.fields.emplace(kAllocatedKey, true);
+    parse_line_event(line, notations, field_sets, of_sheet);
     if (!line.event) continue;
     if (std::string notice = normalize_countries(participants, *line.event); !notice.empty())
       file.notices.insert(std::move(notice));
@@ -155,10 +139,8 @@ Result<ImportFile> read_import(std::string_view bytes, const ReadingOptions& opt
     TRY(explain_wrong_file(read_sheet(file, bytes, options), bytes, FileKind::kRegister, "file"));
   } else {
     TRY_ASSIGN(const auto text, text_of_file(bytes, options.source.encoding, options.source.name));
-    if (count_lines(text) > kRowsMax) return too_many_rows_error();
+    TRY(check_ndjson(text));
     file.lines = read_ndjson(text);
-    if (!file.lines.empty() && !has_object_line(text))
-      return fail(Reason::BAD_REQUEST, "file", not_ndjson_message(text));
     read_events(file, options.participants, false);
   }
   const auto is_data = [](const SkippedRow& row) {

@@ -10,7 +10,6 @@
 #include <string>
 #include <utility>
 
-#include "node/registers/company_details.h"
 #include "node/registers/value_marks.h"
 #include "proto/base/error.h"
 #include "proto/base/types.h"
@@ -23,6 +22,14 @@ class Event;
 namespace registers {
 
 struct ImportLine;
+
+/// A company's name and address in a register. They are for the office's own records, and never reach the ledger.
+/// Either text may be empty.
+struct CompanyDetails {
+  std::string name;
+  std::string address;
+  friend auto operator<=>(const CompanyDetails&, const CompanyDetails&) = default;
+};
 
 /// The cert.record of a row. It has only the members of an ImportLine that it needs, because every row has one.
 struct PrintedLine {

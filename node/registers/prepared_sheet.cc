@@ -13,7 +13,6 @@
 #include "node/registers/sheet/heading_rows.h"
 #include "node/registers/sheet/row_content.h"
 #include "node/registers/sheet/side_text.h"
-#include "node/registers/statistics/flow_sections.h"
 #include "node/registers/statistics/statistics_keys.h"
 #include "node/registers/statistics/statistics_map.h"
 #include "node/registers/stock/write_off_dates.h"
@@ -68,7 +67,7 @@ Result<RegisterMap> map_columns(Table& table, RegisterMap known, const ReadingOp
 /// Returns the event that the table would have in a new layout, or "".
 std::string event_of_columns(Table table, const ReadingOptions& options) {
   SheetReading trial{.kind = kind_of_sheet(table, {}, true), .rules_version = options.rules_version};
-  if (trial.kind == SheetKind::kStatistics && !has_flows_in_columns(table, {})) add_flow_column(table);
+  if (trial.kind == SheetKind::kStatistics) add_flow_column(table, {});
   return map_columns(table, {}, options, trial) ? trial.map.event : std::string();
 }
 
@@ -154,7 +153,7 @@ Result<PreparedSheet> prepare_sheet(std::string_view bytes, ReadingOptions optio
       reading.kind == SheetKind::kEvents || (reading.kind == SheetKind::kStatistics && has_fixed_headings(table));
   if (has_fixed_format) answers.notes.emplace(kEveryName, kIgnore);
   review_other_sheets(table, !options.source.sheet.empty(), answers, reading);
-  if (reading.kind == SheetKind::kStatistics && !has_flows_in_columns(table, answers)) add_flow_column(table);
+  if (reading.kind == SheetKind::kStatistics) add_flow_column(table, answers);
   SideText side_text(answers, reading);
   side_text.separate(table);
   TRY_ASSIGN(const RegisterMap known, map_columns(table, answers, options, reading));

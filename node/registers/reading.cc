@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "node/registers/mapping/columns.h"
+#include "proto/base/decimal.h"
 #include "proto/base/printable.h"
 #include "proto/crypto/digest.h"
 #include "proto/text/typed_value.h"
@@ -41,6 +42,10 @@ bool SheetReading::has_blocking_questions() const {
 
 bool is_amount_key(std::string_view key) {
   return key.contains("carats") || key.contains("usd");
+}
+
+std::string format_figure(std::string_view key, std::int64_t figure) {
+  return is_amount_key(key) ? format_hundredths(figure) : std::to_string(figure);
 }
 
 std::string excerpt_of(std::string_view text) {

@@ -12,7 +12,6 @@
 #include <utility>
 #include <vector>
 
-#include "node/registers/company_details.h"
 #include "node/registers/import_line.h"
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/register_map.h"
@@ -118,6 +117,8 @@ struct SheetReading {
 
 /// Returns true if a key of Totals::sums holds hundredths, and false if it holds a count.
 bool is_amount_key(std::string_view key);
+/// Formats the amount or the count that such a key has.
+std::string format_figure(std::string_view key, std::int64_t figure);
 
 /// Prepares a cell's text for use in a question or as the key of an answer. The result is one line of printable UTF-8.
 /// A long text is shortened, and ends in a hash of the whole text.

@@ -6,9 +6,9 @@
 
 #include "kimberlite/v1/options.pb.h"
 #include "node/registers/rows/cell_values.h"
-#include "node/registers/rows/long_amounts.h"
+#include "node/registers/rows/dates_and_amounts.h"
 #include "node/registers/rows/origin_cells.h"
-#include "node/registers/rows/short_dates.h"
+#include "proto/base/digits.h"
 #include "proto/base/formats.h"
 #include "proto/base/text_normalization.h"
 #include "proto/messages/schema.h"
@@ -41,27 +41,14 @@ bool parses_as_amount(std::string_view text, AmountUnit unit) {
 }
 
 bool parses_as_field(const FieldDescriptor& field, const std::string& text, const ParticipantNames& participants) {
-  switch (shape_of(field)) {
-    case Shape::kHundredths:
-      return parses_as_amount(text, unit_of(field));
-    case Shape::kDate:
-      return parse_typed_date(text, {0, 'd'}) || parse_typed_date(text, {0, 'm'}) || is_short_date(text);
-    default:
-      break;
-  }
+  if (shape_of(field) == Shape::kHundredths) return parses_as_amount(text, unit_of(field));
+  if (shape_of(field) == Shape::kDate) return may_be_date(text);
   if (field.message_type() != nullptr)
     return parses_as_field(*field.message_type()->field(0), text.substr(0, text.find(':')), participants);
   const v1::FieldOption& option = field_option(field);
-  switch (field.cpp_type()) {
-    case FieldDescriptor::CPPTYPE_UINT32: {
-      const auto count = normalize_count(text, {'.'});
-      return count && !count->empty() && count->find_first_not_of("0123456789") == std::string::npos;
-    }
-    case FieldDescriptor::CPPTYPE_ENUM:
-      return enum_value_named(*field.enum_type(), english_choice(field, text)) != nullptr;
-    default:
-      break;
-  }
+  if (field.cpp_type() == FieldDescriptor::CPPTYPE_UINT32)
+    return only_digits(normalize_count(text, {'.'}).value_or(""));
+  if (const auto* type = field.enum_type()) return enum_value_named(*type, english_choice(field, text)) != nullptr;
   if (option.form() == v1::FieldOption::CERTIFICATE_NUMBER) return !number_in_cell(text).empty();
   if (option.form() == v1::FieldOption::HS_CODE) return normalize_code(option, text).starts_with(kHsChapter);
   if (field.name() == "origins" || field.name() == "origin")
@@ -85,7 +72,6 @@ ColumnCells::ColumnCells(const std::vector<Row>& rows, std::size_t column, const
     if (sample_.size() >= kSampleMax) break;
     if (std::string cell = cell_text(row, column); !cell.empty()) sample_.push_back(std::move(cell));
   }
-  if (!sample_.empty()) example_ = sample_.front();
 }
 
 std::size_t ColumnCells::readable(const FieldDescriptor& field) const {
@@ -124,14 +110,14 @@ std::string ColumnCells::certificate() const {
   return {};
 }
 
-std::vector<std::string> ColumnCells::prefixes() const {
+std::set<std::string> ColumnCells::prefixes() const {
   std::set<std::string> found;
   for (const std::string& cell : sample_) {
     const std::string prefix = prefix_of(cell);
     if (prefix.empty()) return {};
     found.insert(prefix);
   }
-  return {found.begin(), found.end()};
+  return found;
 }
 
 }  // namespace kimberlite::registers

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -19,7 +20,7 @@ class ColumnCells {
   ColumnCells(const std::vector<Row>& rows, std::size_t column, const ParticipantNames& participants);
 
   /// Returns the first cell that is not empty, or an empty string.
-  [[nodiscard]] const std::string& example() const { return example_; }
+  [[nodiscard]] std::string example() const { return sample_.empty() ? "" : sample_.front(); }
   /// Returns true if at least half of the sampled cells parse as this field, or if the column is empty.
   [[nodiscard]] bool may_be(const google::protobuf::FieldDescriptor& field) const;
   /// Returns true if the format of the cells alone shows that they hold this kind of field, such as HS codes or amounts
@@ -31,7 +32,7 @@ class ColumnCells {
   [[nodiscard]] std::string certificate() const;
   /// Returns the distinct participant codes that the cells begin with, such as "BW" for "BW-TRADER-01". Returns an
   /// empty list if a sampled cell has another format.
-  [[nodiscard]] std::vector<std::string> prefixes() const;
+  [[nodiscard]] std::set<std::string> prefixes() const;
 
  private:
   [[nodiscard]] std::size_t readable(const google::protobuf::FieldDescriptor& field) const;
@@ -40,9 +41,8 @@ class ColumnCells {
   std::size_t column_;
   const ParticipantNames& participants_;
   std::vector<std::string> sample_;
-  std::string example_;
-  mutable std::map<const google::protobuf::FieldDescriptor*, std::size_t>
-      readable_;  ///< results of readable(), by field
+  /// The results of readable(), by field.
+  mutable std::map<const google::protobuf::FieldDescriptor*, std::size_t> readable_;
 };
 
 }  // namespace kimberlite::registers

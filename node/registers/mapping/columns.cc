@@ -7,6 +7,7 @@
 #include <set>
 
 #include "kimberlite/v1/options.pb.h"
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/mapping/register_map.h"
 #include "proto/messages/schema.h"
@@ -25,6 +26,12 @@ bool is_later_field(const EventKind& event, const google::protobuf::FieldDescrip
   return has_feature(std::max(event.option->since(), field_option(field).since()), RulesFeature::kCorrections);
 }
 
+/// Adds the JSON keys of either the later or the other fields of the event, if columns can hold them.
+void add_keys(const EventKind& event, bool later, std::uint32_t rules_version, std::set<std::string>& keys) {
+  for (const auto* field : fields_in(*event.type))
+    if (is_later_field(event, *field) == later && can_be_column(*field, rules_version)) keys.insert(json_name(*field));
+}
+
 /// Returns the keys of the later fields of the events that the table names.
 std::set<std::string> later_keys_in(const Table& table, std::uint32_t rules_version) {
   const std::size_t column = index_of(table.names, kAction, column_key);
@@ -32,13 +39,8 @@ std::set<std::string> later_keys_in(const Table& table, std::uint32_t rules_vers
   for (const Row& row : table.rows)
     if (column < row.cells.size()) events.insert(event_kind_named(trimmed(row.cells[column])));
   std::set<std::string> keys;
-  for (const EventKind* event : events) {
-    if (event == nullptr) continue;
-    for (int index = 0; index < event->type->field_count(); ++index)
-      if (const auto& field = *event->type->field(index);
-          is_later_field(*event, field) && can_be_column(field, rules_version))
-        keys.insert(json_name(field));
-  }
+  for (const EventKind* event : events)
+    if (event != nullptr) add_keys(*event, true, rules_version, keys);
   return keys;
 }
 
@@ -46,12 +48,7 @@ std::set<std::string> later_keys_in(const Table& table, std::uint32_t rules_vers
 std::set<std::string> known_keys(std::uint32_t rules_version) {
   std::set<std::string> keys{std::string(kAction), "actor",        "t", "expect", "reason", "seq",
                              "exporter_name",      "importer_name"};
-  for (const EventKind& kind : event_kinds()) {
-    for (int index = 0; index < kind.type->field_count(); ++index)
-      if (const auto& field = *kind.type->field(index);
-          !is_later_field(kind, field) && can_be_column(field, rules_version))
-        keys.insert(json_name(field));
-  }
+  for (const EventKind& kind : event_kinds()) add_keys(kind, false, rules_version, keys);
   return keys;
 }
 
@@ -116,16 +113,12 @@ Result<std::vector<std::string>> event_columns(const Table& table, std::uint32_t
   std::vector<std::string> keys;
   for (const std::string& name : table.names) {
     const std::string key = column_key(name);
-    if (key == kProblemKey) {
-      keys.emplace_back();
-      continue;
-    }
-    const bool known = line_keys.contains(key) || later_keys.contains(key);
+    const bool known = key != kProblemKey && (line_keys.contains(key) || later_keys.contains(key));
     if (known && std::ranges::find(keys, key) != keys.end())
       return fail(Reason::BAD_REQUEST, "header", "the column \"" + key + "\" appears twice",
                   "Remove or rename one of the two columns.");
     keys.push_back(known ? key : std::string());
-    if (known || name.empty()) continue;
+    if (known || name.empty() || key == kProblemKey) continue;
     if (const std::string suggestion = nearest_name(key, line_keys); !suggestion.empty()) {
       return fail(
           Reason::BAD_REQUEST, "header", "no event has a field \"" + name + "\"",
@@ -134,6 +127,16 @@ Result<std::vector<std::string>> event_columns(const Table& table, std::uint32_t
     }
   }
   return keys;
+}
+
+RegisterMap map_with_columns(RegisterMap known, std::string_view event, const Table& table,
+                             const std::vector<std::string>& keys) {
+  const std::vector<std::string> labels = column_labels(table.names);
+  known.event = event;
+  known.columns.clear();
+  for (std::size_t at = 0; at < labels.size(); ++at)
+    if (has_place_in_map(table, at)) known.columns.emplace_back(labels[at], keys[at]);
+  return known;
 }
 
 }  // namespace kimberlite::registers

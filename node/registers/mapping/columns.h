@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "node/registers/mapping/register_map.h"
 #include "node/registers/sheet/table.h"
 #include "proto/base/error.h"
 
@@ -40,5 +41,9 @@ std::vector<std::string> column_labels(const std::vector<std::string>& names);
 /// if a column appears twice, or if a heading looks like a misspelled field name, because its data would otherwise be
 /// ignored. A field of rules version 5 or later counts only if a row has its event.
 Result<std::vector<std::string>> event_columns(const Table& table, std::uint32_t rules_version);
+
+/// Returns the answers `known` as the map of a table whose rows are `event`. `keys` has the key of each of its columns.
+RegisterMap map_with_columns(RegisterMap known, std::string_view event, const Table& table,
+                             const std::vector<std::string>& keys);
 
 }  // namespace kimberlite::registers

@@ -30,21 +30,6 @@ using google::protobuf::FieldDescriptor;
 
 /// The events other than kIssueEvent that a register can hold, the most likely first.
 constexpr std::array<std::string_view, 3> kOtherEvents{kPaperReceiptEvent, kReceiptEvent, kShipEvent};
-/// The headings of the register template that offices can download. All of them are recognized on import.
-constexpr std::array<std::string_view, 14> kTemplate{"Certificate number",
-                                                     "Date of issue",
-                                                     "Date of expiry",
-                                                     "Destination",
-                                                     "Basis",
-                                                     "Country of origin",
-                                                     "Carats",
-                                                     "Value in US dollars",
-                                                     "Parcels",
-                                                     "HS code",
-                                                     "Drawn from",
-                                                     "Exporter",
-                                                     "Importer",
-                                                     "Why entered late"};
 
 /// Returns the fields of the event that a column can map to.
 std::vector<const FieldDescriptor*> fields_of_event(const EventKind& event, std::uint32_t rules_version) {
@@ -180,7 +165,7 @@ class Proposer {
         "column only, \"declared_carats\" for the weight on the printed certificate, and \"\" for the others.";
     for (ProposedColumn* column : weights) {
       if (is_chosen && known_.key_of(column->label) == "carats") continue;
-      ask(*column, "received_weight", text, choices_for("carats"));
+      ask(*column, {"columns", column->label, "received_weight", {}, text, choices_for("carats"), true});
     }
     if (!is_chosen || !known_.has_key("carats")) std::erase(unassigned_, field);
   }
@@ -278,15 +263,14 @@ class Proposer {
   /// Assigns the field to the first candidate column if all candidate columns have identical cells. Otherwise adds a
   /// question, so that the user chooses.
   void choose(const std::vector<ProposedColumn*>& candidates, const FieldDescriptor& field) {
-    const bool same = std::ranges::all_of(
-        candidates, [&](const ProposedColumn* one) { return one->cells.equal(candidates[0]->cells); });
     const std::string key = key_of(field);
-    if (same) {
-      settle(*candidates[0], key);
-      for (std::size_t at = 1; at < candidates.size(); ++at) settle(*candidates[at], "");
-      return;
-    }
-    for (ProposedColumn* column : candidates) ask(*column, two_columns_question(column->label, key, choices_for(key)));
+    const auto is_copy = [&](const ProposedColumn* one) { return one->cells.equal(candidates[0]->cells); };
+    const bool same = std::all_of(candidates.begin() + 1, candidates.end(), is_copy);
+    for (ProposedColumn* column : candidates)
+      if (same)
+        settle(*column, column == candidates[0] ? key : "");
+      else
+        ask(*column, two_columns_question(column->label, key, choices_for(key)));
     std::erase(unassigned_, &field);
   }
 
@@ -355,19 +339,14 @@ class Proposer {
     if (number == columns_.end()) return;
     const std::string own = number->cells.certificate().substr(0, 2);
     for (ProposedColumn& column : columns_) {
-      const auto prefixes = column.settled ? std::vector<std::string>() : column.cells.prefixes();
+      const auto prefixes = column.settled ? std::set<std::string>() : column.cells.prefixes();
       if (prefixes.empty()) continue;
-      const bool is_own = prefixes == std::vector{own};
-      const bool is_others = std::ranges::find(prefixes, own) == prefixes.end();
+      const bool is_own = prefixes == std::set{own};
       const std::string key = is_own ? "exporter_trader" : "importer_trader";
       // A register of imports has the certificates of many exporters, so the first number says nothing about traders.
-      if ((is_own || is_others) && field_named(key) != nullptr && !is_printed_key(event_.name, key))
+      if ((is_own || !prefixes.contains(own)) && field_named(key) != nullptr && !is_printed_key(event_.name, key))
         settle(column, key);
     }
-  }
-
-  void ask(ProposedColumn& column, std::string_view why, std::string text, std::vector<std::string> choices) {
-    ask(column, {"columns", column.label, why, {}, std::move(text), std::move(choices), true});
   }
 
   void ask(ProposedColumn& column, Question question) {
@@ -377,13 +356,10 @@ class Proposer {
   }
 
   void ask_about_units() {
-    for (ProposedColumn& column : columns_) {
-      if (column.settled || column.meaning.other_unit.empty()) continue;
-      for (const std::string& key : column.meaning.keys) {
-        if (column.settled || field_named(key) == nullptr) continue;
-        ask(column, other_unit_question(column.label, column.meaning.other_unit, key));
-      }
-    }
+    for (ProposedColumn& column : columns_)
+      for (const std::string& key : column.meaning.keys)
+        if (!column.settled && !column.meaning.other_unit.empty() && field_named(key) != nullptr)
+          ask(column, other_unit_question(column.label, column.meaning.other_unit, key));
   }
 
   /// Adds a question for each unassigned column with dates, amounts or countries that fit an unassigned field.
@@ -406,19 +382,18 @@ class Proposer {
     for (ProposedColumn& column : columns_) {
       if (column.settled || column.cells.example().empty()) continue;
       // "Date cancelled" is no date of issue, and "No" and "US$" are no countries.
-      const std::string& example = column.cells.example();
+      const std::string example = column.cells.example();
       if (mentions_cancellation(column.label) || is_word(Word::kUnit, column.label) || is_ledger_unit(example) ||
           (!only_digits(example) && (is_word(Word::kNo, example) || is_word(Word::kYes, example))))
         continue;
       // Reference numbers also pass as amounts, and as a spreadsheet's count of days.
       if (only_digits(example) && contains_word(Word::kRowNumber, column.label)) continue;
-      const auto ask_which = [&](std::string_view why, std::string_view what, std::vector<std::string> choices) {
+      const auto ask_which = [&](std::string_view why, const std::string& what, std::vector<std::string> choices) {
         if (choices.empty() || column.settled) return;
         choices.emplace_back("");
-        ask(column, why,
-            "This column contains " + std::string(what) +
-                ", but its heading names no field. Which field is it, if any?",
-            std::move(choices));
+        const std::string text =
+            "This column contains " + what + ", but its heading names no field. Which field is it, if any?";
+        ask(column, {"columns", column.label, why, {}, text, std::move(choices), true});
       };
       std::vector<std::string> dates = wanted(column, is_day);
       if (std::string own = local_date_key_of(column.label); field_named(own) != nullptr)
@@ -439,17 +414,11 @@ class Proposer {
   }
 
   MapProposal result() {
-    MapProposal proposal;
-    proposal.questions = std::move(questions_);
-    proposal.notices = notices_of_dismissed_dates();
-    RegisterMap& map = proposal.map;
-    map = known_;
-    map.event = event_.name;
-    map.columns.clear();
-    for (std::size_t at = 0; at < columns_.size(); ++at)
-      if (has_place_in_map(table_, at)) map.columns.emplace_back(columns_[at].label, columns_[at].key);
+    std::vector<std::string> keys;
+    for (const ProposedColumn& column : columns_) keys.push_back(column.key);
+    RegisterMap map = map_with_columns(known_, event_.name, table_, keys);
     std::erase_if(map.defaults, [&](const auto& one) { return !has_field(one.first); });
-    return proposal;
+    return {std::move(map), std::move(questions_), notices_of_dismissed_dates()};
   }
 
   [[nodiscard]] bool has_field(std::string_view key) const {
@@ -603,8 +572,10 @@ Question two_columns_question(const std::string& label, const std::string& key, 
 }
 
 std::string template_text() {
-  // The "sep=" line makes Excel split at commas in every locale. Excel removes the line when it saves the sheet.
-  return "sep=,\r\n" + csv_row(std::vector<std::string>(kTemplate.begin(), kTemplate.end()), ',');
+  // The "sep=" line makes Excel split at commas in every locale. Excel removes the line when it saves the sheet. An
+  // import recognizes all of these headings.
+  return "sep=,\r\nCertificate number,Date of issue,Date of expiry,Destination,Basis,Country of origin,Carats,"
+         "Value in US dollars,Parcels,HS code,Drawn from,Exporter,Importer,Why entered late\r\n";
 }
 
 }  // namespace kimberlite::registers

@@ -218,10 +218,10 @@ std::vector<std::string> column_keys(std::string_view event, std::uint32_t rules
     keys.assign(kWriteOffKeys.begin(), kWriteOffKeys.end());
   } else if (!event.empty()) {
     const EventKind& kind = *event_kind_named(event);
-    for (int index = 0; index < kind.type->field_count(); ++index) {
-      std::string key = key_of_field(kind, *kind.type->field(index));
+    for (const auto* field : fields_in(*kind.type)) {
+      std::string key = key_of_field(kind, *field);
       if (std::ranges::count(kNeverColumns, key) == 0 && std::ranges::count(keys, key) == 0 &&
-          can_be_column(*kind.type->field(index), rules_version))
+          can_be_column(*field, rules_version))
         keys.push_back(std::move(key));
     }
     if (event == kIssueEvent && has_feature(rules_version, RulesFeature::kShipAndReceiptDays))
@@ -344,22 +344,18 @@ Result<RegisterMap> parse_register_map(std::string_view toml_text, const std::st
   RegisterMap map;
   map.event = table["event"].value_or(std::string());
   std::vector<std::string> faults;
-  const auto read = [&](std::string_view part, bool needed, const auto& take) {
+  const auto read = [&](std::string_view part, bool needed, auto& section) {
     const toml::table* entries = table[part].as_table();
     if (entries == nullptr && (needed || table.contains(part))) faults.emplace_back(part).append(" must be a table");
     if (entries == nullptr) return;
     for (const auto& [key, value] : *entries)
       if (const auto text = value.template value<std::string>())
-        take(std::string(key.str()), *text);
+        section.insert(section.end(), {std::string(key.str()), *text});
       else
         faults.emplace_back(part).append(".\"").append(key.str()).append("\" must be text in quotes");
   };
-  read("columns", true, [&](const std::string& name, const std::string& key) { map.columns.emplace_back(name, key); });
-  for (const AnswerPart& part : answer_parts()) {
-    auto& into = map.*part.answers;
-    read(part.name, part.name == "default",
-         [&](const std::string& name, const std::string& value) { into[name] = value; });
-  }
+  read("columns", true, map.columns);
+  for (const AnswerPart& part : answer_parts()) read(part.name, part.name == "default", map.*part.answers);
   if (!table.contains("version"))
     upgrade_from_version_1(map);
   else if (table["version"].value<std::int64_t>() != kMapVersion)
@@ -380,7 +376,7 @@ json::object register_map_to_json(const RegisterMap& map) {
 Result<RegisterMap> register_map_from_json(const json::object& object) {
   RegisterMap map;
   map.event = text_at(object, "event");
-  const auto read = [&](std::string_view part, const auto& take) -> Result<void> {
+  const auto read = [&](std::string_view part, auto& section) -> Result<void> {
     const json::value* entries = object.if_contains(part);
     if (entries == nullptr) return {};
     if (!entries->is_object())
@@ -388,16 +384,12 @@ Result<RegisterMap> register_map_from_json(const json::object& object) {
     for (const auto& [name, value] : entries->get_object()) {
       if (!value.is_string())
         return fail(Reason::BAD_REQUEST, "map." + std::string(part) + "." + std::string(name), "must be a string");
-      take(std::string(name), std::string(value.get_string()));
+      section.insert(section.end(), {std::string(name), std::string(value.get_string())});
     }
     return {};
   };
-  TRY(read("columns",
-           [&](std::string name, std::string key) { map.columns.emplace_back(std::move(name), std::move(key)); }));
-  for (const AnswerPart& part : answer_parts()) {
-    auto& into = map.*part.answers;
-    TRY(read(part.name, [&](const std::string& name, std::string value) { into[name] = std::move(value); }));
-  }
+  TRY(read("columns", map.columns));
+  for (const AnswerPart& part : answer_parts()) TRY(read(part.name, map.*part.answers));
   if (!map.event.empty())
     if (const std::string wrong = faults_of(map); !wrong.empty()) return fail(Reason::BAD_REQUEST, "map", wrong);
   return map;

@@ -270,7 +270,7 @@ class UnreadColumns {
              (key != kOriginKey || cells.may_be(*field));
     }
     if (key == kAllocatedKey) return column_key(label) == key;
-    const std::string& example = cells.example();
+    const std::string example = cells.example();
     const bool holds_dates = parse_typed_date(example, {0, 'd'}) && !only_digits(example);
     if (holds_dates && !is_statistics && !is_date_field(field)) return false;
     if (is_printed_key(map.event, key) && !local_date_key_of(label).empty()) return false;

@@ -82,8 +82,7 @@ json::object to_json(const ImportLine& line) {
 
 json::object to_json(const Totals& totals) {
   json::object object{{"certificates", totals.events}, {"agrees", totals.matching_totals}};
-  for (const auto& [key, sum] : totals.sums)
-    object[key] = is_amount_key(key) ? format_hundredths(sum) : std::to_string(sum);
+  for (const auto& [key, sum] : totals.sums) object[key] = format_figure(key, sum);
   if (totals.days) {
     object["first_day"] = format_date(totals.days->first);
     object["last_day"] = format_date(totals.days->second);
@@ -98,16 +97,13 @@ json::array list_of(const List& list) {
   return all;
 }
 
-json::array columns_to_json(const SheetReading& reading) {
-  json::array columns;
-  for (std::size_t at = 0; at < reading.map.columns.size(); ++at) {
-    const auto& [name, field] = reading.map.columns[at];
-    columns.push_back(json::object{{"name", name}, {"field", field}, {"example", reading.examples[at]}});
-  }
-  return columns;
-}
-
 void add_reading(const SheetReading& reading, json::object& response) {
+  json::array columns;
+  json::array unread;
+  for (const auto& [name, field] : reading.map.columns) {
+    columns.push_back(json::object{{"name", name}, {"field", field}, {"example", reading.examples[columns.size()]}});
+    if (field.empty() && reading.kind == SheetKind::kEvents) unread.emplace_back(name);
+  }
   json::array skipped;
   for (const auto& [line, why, entry] : reading.skipped) {
     json::object& row = skipped.emplace_back(json::object{{"line", line}, {"why", why}}).get_object();
@@ -122,7 +118,7 @@ void add_reading(const SheetReading& reading, json::object& response) {
   response["event"] = reading.map.event;
   response["layout"] = reading.layout;
   response["map"] = register_map_to_json(reading.map);
-  response["columns"] = columns_to_json(reading);
+  response["columns"] = std::move(columns);
   response["fields"] = json::value_from(column_keys(reading.map.event, reading.rules_version));
   response["missing"] = json::value_from(reading.map.missing());
   response["questions"] = list_of(reading.questions);
@@ -133,10 +129,6 @@ void add_reading(const SheetReading& reading, json::object& response) {
   json::object companies;
   for (const auto& [trader, details] : reading.companies) companies[trader] = to_json(details);
   if (!companies.empty()) response["companies"] = std::move(companies);
-  if (reading.kind != SheetKind::kEvents) return;
-  json::array unread;
-  for (const auto& [name, key] : reading.map.columns)
-    if (key.empty()) unread.emplace_back(name);
   if (!unread.empty()) response["unread"] = std::move(unread);
 }
 
@@ -152,25 +144,21 @@ void skip_reports_of_others(ImportFile& file, const std::string& party) {
   std::ranges::sort(reading.skipped, {}, &SkippedRow::line);
 }
 
-/// Returns the callback for the layouts that the console has stored. An invalid one is left out, so that its questions
-/// are asked again.
-LoadSavedMaps stored_layouts(const json::array& stored) {
-  std::vector<std::pair<std::string, RegisterMap>> layouts;
+/// Selects from the layouts that the console has stored. An invalid one is left out, so that its questions are asked
+/// again.
+SavedMaps stored_layouts(const json::array& stored, const std::string& layout) {
+  SavedMaps saved;
+  std::size_t valid = 0;
   for (const json::value& one : stored) {
-    const json::object* object = one.if_object();
-    auto map = object == nullptr ? std::nullopt : std::optional(register_map_from_json(*object));
-    if (map && *map && layouts.size() <= kLayoutsMax)
-      layouts.emplace_back(text_at(*object, "layout"), **std::move(map));
+    if (!one.is_object()) continue;
+    const auto map = register_map_from_json(one.get_object());
+    if (!map || valid++ > kLayoutsMax) continue;
+    if (text_at(one.get_object(), "layout") == layout)
+      saved.own = *map;
+    else
+      saved.others.push_back(*map);
   }
-  return [layouts = std::move(layouts)](const std::string& layout) {
-    SavedMaps saved;
-    for (const auto& [id, map] : layouts)
-      if (id == layout)
-        saved.own = map;
-      else
-        saved.others.push_back(map);
-    return saved;
-  };
+  return saved;
 }
 
 json::object csv_file(const std::string& name, std::string text) {
@@ -186,6 +174,15 @@ std::function<bool(const std::string&)> listed_in(const json::object& request, s
   return [texts = std::move(texts)](const std::string& text) { return texts.contains(text); };
 }
 
+/// Returns the names, by code, that the request has in the object `key`.
+std::map<std::string, std::string> names_in(const json::object& request, std::string_view key) {
+  std::map<std::string, std::string> names;
+  if (const auto* object = request.if_contains(key); object != nullptr && object->is_object())
+    for (const auto& [code, name] : object->get_object())
+      if (name.is_string()) names.emplace(code, name.get_string());
+  return names;
+}
+
 Result<ReadingOptions> options_of(const json::object& request, std::string_view bytes) {
   ReadingOptions options{.format = format_of(text_at(request, "file"), bytes),
                          .source = {text_at(request, "file"), text_at(request, "encoding"), text_at(request, "sheet")},
@@ -194,14 +191,8 @@ Result<ReadingOptions> options_of(const json::object& request, std::string_view 
   if (!options.event.empty() && event_kind_named(options.event) == nullptr)
     return fail(Reason::BAD_REQUEST, "event", "the event \"" + options.event + "\" is unknown",
                 "Use an event name such as \"cert.issue\".");
-  if (const auto* participants = request.if_contains("roll"); participants != nullptr && participants->is_object())
-    for (const auto& [code, name] : participants->get_object())
-      if (name.is_string()) options.participants.emplace(code, name.get_string());
-  CompanyNames names;
-  if (const auto* companies = request.if_contains("companies"); companies != nullptr && companies->is_object())
-    for (const auto& [trader, name] : companies->get_object())
-      if (name.is_string()) names.emplace(trader, name.get_string());
-  options.companies = [names = std::move(names)] { return names; };
+  options.participants = names_in(request, "roll");
+  options.companies = [names = names_in(request, "companies")] { return names; };
   if (const auto* version = request.if_contains("rules"); version != nullptr && version->is_int64())
     options.rules_version = static_cast<std::uint32_t>(
         std::clamp<std::int64_t>(version->get_int64(), kFirstRulesVersion, kNewestRulesVersion));
@@ -209,7 +200,7 @@ Result<ReadingOptions> options_of(const json::object& request, std::string_view 
   options.is_unconnected = listed_in(request, "unconnected");
   if (!options.party.empty()) options.signers = {options.party};
   if (const auto* stored = request.if_contains("layouts"); stored != nullptr && stored->is_array())
-    options.saved = stored_layouts(stored->get_array());
+    options.saved = std::bind_front(stored_layouts, stored->get_array());
   if (const auto* known = request.if_contains("map"); known != nullptr && known->is_object()) {
     TRY_ASSIGN(const RegisterMap map, register_map_from_json(known->get_object()));
     options.saved = [map](const std::string& /*layout*/) { return SavedMaps{map, {}}; };

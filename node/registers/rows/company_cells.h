@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "node/registers/company_details.h"
+#include "node/registers/import_line.h"
 #include "node/registers/reading.h"
 #include "node/registers/reading_options.h"
 #include "node/registers/value_marks.h"

@@ -21,11 +21,10 @@ namespace {
 
 /// Returns the index of the column that the user or its heading assigns to `key`, or the number of columns.
 std::size_t column_with_key(const std::vector<std::string>& labels, const RegisterMap& answers, std::string_view key) {
-  const auto found = std::ranges::find_if(labels, [&](const std::string& label) {
+  return index_of(labels, true, [&](const std::string& label) {
     if (answers.has_key(key) || answers.is_dismissed(label)) return answers.key_of(label) == key;
     return meaning_of_heading(label).is(key);
   });
-  return static_cast<std::size_t>(found - labels.begin());
 }
 
 }  // namespace

@@ -60,7 +60,7 @@ void RegisterSums::compare(const Row& row, SheetReading& reading) {
 void ask_about_total(std::uint64_t line, const std::string& key, const std::string& total, std::int64_t sum,
                      SheetReading& reading) {
   if (reading.map.totals.contains(total)) return;
-  const std::string shown = is_amount_key(key) ? format_hundredths(sum) : std::to_string(sum);
+  const std::string shown = format_figure(key, sum);
   reading.ask_blocking(
       "totals", total, "total_differs", {{"line", line}, {"field", key}, {"total", total}, {"sum", shown}},
       absl::StrCat("The total of ", key, " on line ", line, " is ", total, ", but its rows add up to ", shown,

@@ -10,7 +10,7 @@
 #include "node/registers/mapping/headings.h"
 #include "node/registers/reading_options.h"
 #include "node/registers/rows/cell_values.h"
-#include "node/registers/rows/short_dates.h"
+#include "node/registers/rows/dates_and_amounts.h"
 #include "proto/base/formats.h"
 #include "proto/base/utf8.h"
 #include "proto/messages/schema.h"

@@ -48,13 +48,11 @@ class Parser {
 
   Result<void> read_row(Row& row) {
     while (row.cells.size() < kColumnsMax) {
-      std::string cell;
       // Some programs write a space after each comma.
       const std::size_t blanks = std::min(rest_.find_first_not_of(' '), rest_.size());
       const bool is_quoted = rest_.substr(blanks).starts_with('"');
       if (is_quoted) rest_.remove_prefix(blanks);
-      TRY(is_quoted ? read_quoted(cell) : read_plain(cell));
-      row.cells.push_back(std::move(cell));
+      TRY_ASSIGN(row.cells.emplace_back(), is_quoted ? read_quoted() : std::string(read_plain()));
       if (rest_.starts_with(separator_)) {
         rest_.remove_prefix(1);
         continue;
@@ -70,16 +68,15 @@ class Parser {
                 "the row has more than " + std::to_string(kColumnsMax) + " cells", "Put each row on its own line.");
   }
 
-  Result<void> read_plain(std::string& cell) {
-    const std::size_t end = rest_.find_first_of(std::array{separator_, '\n', '\0'}.data());
-    std::string_view text = rest_.substr(0, end);
+  std::string_view read_plain() {
+    std::string_view text = rest_.substr(0, rest_.find_first_of(std::array{separator_, '\n', '\0'}.data()));
     if (rest_.substr(text.size()).starts_with('\n') && text.ends_with('\r')) text.remove_suffix(1);
-    cell = text;
     rest_.remove_prefix(text.size());
-    return {};
+    return text;
   }
 
-  Result<void> read_quoted(std::string& cell) {
+  Result<std::string> read_quoted() {
+    std::string cell;
     const std::uint64_t begun = line_;
     rest_.remove_prefix(1);
     while (true) {
@@ -99,7 +96,7 @@ class Parser {
       return fail(Reason::BAD_REQUEST, "line " + std::to_string(line_),
                   "a cell has text after its closing quotation mark",
                   "Put the whole cell in quotation marks, and double each quotation mark inside it.");
-    return {};
+    return cell;
   }
 
   std::string_view rest_;

@@ -5,7 +5,7 @@
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
-#include "node/registers/rows/short_dates.h"
+#include "node/registers/rows/dates_and_amounts.h"
 #include "proto/base/digits.h"
 #include "proto/text/typed_value.h"
 
@@ -48,7 +48,7 @@ bool is_figure(std::string_view cell) {
   if (std::ranges::none_of(cell, is_decimal_digit)) return false;
   if (cell.contains("000") && is_scale(cell)) return false;
   if (only_digits(cell)) return true;
-  if (parse_typed_date(cell, {0, 'd'}) || parse_typed_date(cell, {0, 'm'}) || is_short_date(cell)) return false;
+  if (may_be_date(cell)) return false;
   return std::ranges::all_of(split_words(std::string(cell)), [](const std::string& word) {
     return std::ranges::any_of(word, is_decimal_digit) || is_ledger_unit(word) || !other_unit_in(word).empty();
   });

@@ -6,11 +6,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/mapping/map_proposal.h"
 #include "node/registers/reading_options.h"
 #include "node/registers/rows/cell_values.h"
+#include "node/registers/rows/dates_and_amounts.h"
 #include "node/registers/sheet/heading_rows.h"
 #include "node/registers/sheet/row_content.h"
 #include "node/registers/sheet/text_risk.h"
@@ -83,6 +85,38 @@ bool names_period_of_register(const std::string& text, SheetKind kind) {
 /// Returns true if the row is a note about a certificate, such as "Cancelled: BW-0002601".
 bool is_note_on_certificate(const Row& row) {
   return !has_several_texts(row) && !words_before_number(text_of_row(row)).empty();
+}
+
+/// Returns the label of the first mapped column in which the row has text, such as a second origin on a line of its
+/// own. Returns "" if there is none, or if the row has a number, an event name or goods of its own, or is a total.
+std::string continued_column(const Row& row, const std::vector<ReadColumn>& columns, std::string_view leading_key) {
+  if (!cell_text(row, index_of(columns, leading_key, &ReadColumn::key)).empty() || is_total_row(row)) return {};
+  std::string first;
+  for (std::size_t at = 0; at < columns.size(); ++at) {
+    const auto& [label, key, field, is_detail] = columns[at];
+    const std::string cell = cell_text(row, at);
+    if (cell.empty() || (!is_value_key(key) && key != kCancelledKey)) continue;
+    if (holds_goods(field) && is_figure(cell)) return {};
+    // Words in a column of amounts or dates, such as the name of a month, are reviewed as notes.
+    if (can_sum(field) || is_amount_key(key) ||
+        (is_date_field(field) && !parse_typed_date(cell, {0, 'd'}) && !is_short_date(cell)))
+      continue;
+    if (first.empty()) first = label;
+  }
+  return first;
+}
+
+/// Appends the row's cells to those of `above`, and records that in `table.completed`.
+void join_cells(const Row& row, Row& above, const std::vector<ReadColumn>& columns, Table& table) {
+  for (std::size_t at = 0; at < std::min(columns.size(), above.cells.size()); ++at) {
+    const std::string& key = columns[at].key;
+    const std::string more = cell_text(row, at);
+    std::string cell = cell_text(above, at);
+    if (more.empty() || more == cell || key.empty()) continue;
+    const bool is_list = is_repeatable_key(key) || key == "origins" || key == "seals" || key == kSourcesKey;
+    above.cells[at] = cell.empty() ? more : cell.append(is_list ? "\n" : " ").append(more);
+    table.completed[{above.line, at}] = ValueMark::kAnswer;
+  }
 }
 
 }  // namespace
@@ -210,11 +244,8 @@ void SideText::separate(Table& table) {
       skips_rows_ = review(title.line, text_of_row(title), Place::kTitle) || skips_rows_;
   for (const CellComment& comment : table.comments) review(comment.line, comment.text, Place::kComment);
   std::size_t kept = 0;
-  for (Row& row : table.rows) {
-    if (!take_data_row(row, table)) continue;
-    if (&row != &table.rows[kept]) table.rows[kept] = std::move(row);
-    ++kept;
-  }
+  for (Row& row : table.rows)
+    if (take_data_row(row, table)) std::swap(table.rows[kept++], row);
   table.rows.resize(kept);
 }
 
@@ -230,12 +261,12 @@ bool SideText::may_continue_cells(const std::string& text) const {
 }
 
 /// Returns true if the row has text in a mapped column. That text is then joined to the row above, or asked about.
-bool SideText::take_continued_cells(const Row& row, Row* above, const ContinuedCells& cells, Table& table) {
-  const std::string label = cells.first_column(row);
+bool SideText::take_continued_cells(const Row& row, Row* above, const std::vector<ReadColumn>& columns, Table& table) {
+  const std::string label = continued_column(row, columns, reading_.map.event.empty() ? "action" : kNumberKey);
   if (label.empty() || !may_continue_cells(text_of_row(row))) return false;
   const bool can_join = above != nullptr && !is_total_row(*above) && !row.struck && row.hidden == above->hidden;
   if (can_join && answer_about(text_of_row(row)) == kJoin) {
-    cells.join(row, *above, table);
+    join_cells(row, *above, columns, table);
     reading_.joined[above->line].push_back(row.line);
     return true;
   }
@@ -256,12 +287,17 @@ bool SideText::take_continued_cells(const Row& row, Row* above, const ContinuedC
 
 void SideText::settle_texts(Table& table) {
   if (reading_.kind == SheetKind::kStatistics || reading_.kind == SheetKind::kWriteOffs) return;
-  const std::size_t number = reading_.map.find(column_labels(table.names), kNumberKey);
+  const EventKind* event = event_kind_named(reading_.map.event);
+  std::vector<ReadColumn> columns;
+  for (const std::string& label : column_labels(table.names)) {
+    const std::string key = reading_.key_of_column(label);
+    columns.push_back({label, key, event == nullptr ? nullptr : column_field(*event, key)});
+  }
+  const std::size_t number = index_of(columns, kNumberKey, &ReadColumn::key);
   for (const auto& [at, row] : sections_) reading_.skipped[at].entry = number_in_cell(cell_text(row, number));
-  const ContinuedCells cells(table, reading_);
   std::size_t kept = 0;
   const auto take = [&](const Row& row) {
-    return take_continued_cells(row, kept == 0 ? nullptr : &table.rows[kept - 1], cells, table);
+    return take_continued_cells(row, kept == 0 ? nullptr : &table.rows[kept - 1], columns, table);
   };
   auto text = texts_.begin();
   const auto settle_above = [&](std::uint64_t line) {
@@ -273,9 +309,7 @@ void SideText::settle_texts(Table& table) {
   };
   for (Row& row : table.rows) {
     settle_above(row.line);
-    if (reading_.kind == SheetKind::kRegister && take(row)) continue;
-    if (&row != &table.rows[kept]) table.rows[kept] = std::move(row);
-    ++kept;
+    if (reading_.kind != SheetKind::kRegister || !take(row)) std::swap(table.rows[kept++], row);
   }
   settle_above(UINT64_MAX);
   table.rows.resize(kept);

@@ -12,7 +12,7 @@
 
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/reading.h"
-#include "node/registers/sheet/continued_cells.h"
+#include "node/registers/rows/register_columns.h"
 #include "node/registers/sheet/table.h"
 
 namespace kimberlite::registers {
@@ -52,7 +52,7 @@ class SideText {
   bool take_data_row(Row& row, const Table& table);
   [[nodiscard]] std::string_view answer_about(const std::string& text) const;
   [[nodiscard]] bool may_continue_cells(const std::string& text) const;
-  bool take_continued_cells(const Row& row, Row* above, const ContinuedCells& cells, Table& table);
+  bool take_continued_cells(const Row& row, Row* above, const std::vector<ReadColumn>& columns, Table& table);
 
   SheetReading& reading_;
   std::map<std::string, std::string> answers_;  ///< by text, as masked_text() returns it

@@ -23,19 +23,18 @@
 namespace kimberlite::registers {
 namespace {
 
-constexpr std::array kSeparators{',', ';', '\t', '|'};
 /// A row with this many known headings is a header, even if no certificate follows it.
 constexpr std::size_t kHeadingsOfTable = 3;
 
-/// Removes a leading "sep=;" line, which declares the separator to Excel, and returns that separator. The line break
-/// stays, so that line numbers do not shift.
-std::optional<char> take_stated_separator(std::string_view& text) {
+/// Returns the separators to try. A leading "sep=;" line, which declares the separator to Excel, is removed. Its line
+/// break stays, so that line numbers do not shift.
+std::string_view take_separators(std::string_view& text) {
   constexpr std::string_view kWord = "SEP=";
   std::string_view line = text.substr(0, text.find('\n'));
   if (line.ends_with('\r')) line.remove_suffix(1);
-  if (line.size() != kWord.size() + 1 || !to_upper_ascii(line).starts_with(kWord)) return std::nullopt;
+  if (line.size() != kWord.size() + 1 || !to_upper_ascii(line).starts_with(kWord)) return ",;\t|";
   text.remove_prefix(line.size());
-  return line.back();
+  return line.substr(kWord.size());
 }
 
 /// Returns false for a row of only numbers, such as the column numbers that printed forms have below their headings.
@@ -120,13 +119,11 @@ Result<Table> table_of(std::vector<Row> rows, const Header& header) {
 }
 
 Result<Table> table_of_text(std::string_view text) {
-  const auto stated = take_stated_separator(text);
+  const std::string_view separators = take_separators(text);
   std::optional<Header> header;
-  char separator = stated.value_or(kSeparators.front());
+  char separator = separators.front();
   std::optional<Error> fault;
-  for (const char each : kSeparators) {
-    if (stated && each != kSeparators.front()) break;
-    const char tried = stated.value_or(each);
+  for (const char tried : separators) {
     const auto rows = parse_csv(text, tried, kHeaderWithinRows);
     if (!rows && !fault) fault = rows.error();
     if (!rows || rows->empty()) continue;

@@ -84,9 +84,7 @@ void ReportFigures::compare_totals(SheetReading& reading) const {
       if (written == expected.at(at))
         ++reading.totals.matching_totals;
       else
-        ask_about_total(total.line, figure,
-                        is_amount_key(figure) ? format_hundredths(written) : std::to_string(written), expected.at(at),
-                        reading);
+        ask_about_total(total.line, figure, format_figure(figure, written), expected.at(at), reading);
     }
   }
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 #include <span>
 #include <utility>
@@ -60,6 +61,11 @@ std::string key_of_heading(const std::string& name) {
 std::string_view flow_of_key(std::string_view key) {
   const auto flow = std::ranges::find_if(kFlows, [&](std::string_view one) { return key.starts_with(one); });
   return flow == kFlows.end() ? std::string_view() : *flow;
+}
+
+/// Returns true if a column with this key says which flow the figures belong to.
+bool states_flow(std::string_view key) {
+  return key == "flow" || !flow_of_key(key).empty();
 }
 
 bool is_period_key(std::string_view key) {
@@ -234,15 +240,32 @@ bool is_statistics(const Table& table) {
   const auto examined = std::span(table.rows).first(std::min(table.rows.size(), kRowsExamined));
   if (std::ranges::any_of(table.names, is_number_heading) || std::ranges::any_of(examined, has_certificate))
     return false;
-  return has_year_columns(table) || std::ranges::any_of(table.names, [](const std::string& name) {
-           const std::string key = key_of_heading(name);
-           return is_period_key(key) || key == "flow" || !flow_of_key(key).empty();
-         });
+  const auto is_telling = [](const std::string& key) { return is_period_key(key) || states_flow(key); };
+  return has_year_columns(table) || std::ranges::any_of(table.names, is_telling, key_of_heading);
 }
 
-bool has_flows_in_columns(const Table& table, const RegisterMap& known) {
-  return std::ranges::any_of(keys_of_columns(table, known),
-                             [](const std::string& key) { return key == "flow" || !flow_of_key(key).empty(); });
+void add_flow_column(Table& table, const RegisterMap& known) {
+  if (std::ranges::any_of(keys_of_columns(table, known), states_flow)) return;
+  // The flow from each line on. It is empty below a line that is unclear, so that its rows fail.
+  std::map<std::uint64_t, std::string_view> sections{{0, ""}};
+  std::set<std::string_view> flows;
+  for (const std::vector<Row>* rows : {&table.titles, &table.rows}) {
+    for (const Row& row : *rows) {
+      const std::string text = has_several_texts(row) ? std::string() : text_of_row(row);
+      const std::vector<std::string_view> named = flows_in(text);
+      if (named.empty()) continue;
+      const bool is_clear = named.size() == 1 && risk_of(without_words(Word::kReexport, text)) == Risk::kNone;
+      sections[row.line] = is_clear ? named.front() : std::string_view();
+      if (is_clear) flows.insert(named.front());
+    }
+  }
+  if (flows.size() < 2) return;
+  const std::size_t column = table.names.size();
+  for (Row& row : table.rows)
+    if (row.cells.size() >= column && has_several_texts(row) && figures_in(row) > 0 && !is_column_numbers(row))
+      row.cells.emplace(row.cells.begin() + static_cast<std::ptrdiff_t>(column),
+                        std::prev(sections.upper_bound(row.line))->second);
+  table.names.emplace_back("Flow");
 }
 
 bool has_fixed_headings(const Table& table) {
@@ -299,9 +322,7 @@ void map_statistics(const Table& table, const RegisterMap& known, const ReadingO
   const std::vector<std::string> labels = column_labels(table.names);
   std::vector<std::string> keys = keys_of_columns(table, known);
   const auto events = events_of(table, keys, known);
-  RegisterMap& map = reading.map = known;
-  map.event = !event.empty() ? event : std::string(events.contains(kTradeEvent) ? kTradeEvent : kProductionEvent);
-  map.columns.clear();
+  std::string_view chosen = !event.empty() ? event : events.contains(kTradeEvent) ? kTradeEvent : kProductionEvent;
   const bool has_flow_columns = std::ranges::any_of(keys, [](const auto& key) { return !flow_of_key(key).empty(); });
   if (event.empty() && events.size() > 1 && has_flow_columns) {
     const bool is_yearly = !has_parts_of_years(table, keys);
@@ -313,25 +334,20 @@ void map_statistics(const Table& table, const RegisterMap& known, const ReadingO
                     "ledger records trade by quarter. Do you want to import only the production?"
                   : "The table has both production and trade. Which do you want to import now?",
         std::move(choices));
-    map.event = kProductionEvent;
+    chosen = kProductionEvent;
   }
   for (std::size_t at = 0; at < labels.size(); ++at) {
-    std::string& key = keys[at];
-    if (key == "country") {
-      const bool has_actor = std::ranges::count(keys, "actor") > 0;
-      const bool has_partner = std::ranges::count(keys, "partner") > 0;
-      if (events == std::set{kTradeEvent} && !has_actor && !has_partner) {
-        reading.ask_blocking(
-            "columns", labels[at], "reporter_or_partner", {},
-            "Does this column name the trading partner (\"partner\") or the participant that reports (\"actor\")?",
-            {"partner", "actor"});
-        key = kUndecidedKey;
-      } else {
-        key = has_actor ? "" : "actor";
-      }
-    }
-    if (has_place_in_map(table, at)) map.columns.emplace_back(labels[at], key);
+    if (keys[at] != "country") continue;
+    const bool has_actor = std::ranges::count(keys, "actor") > 0;
+    const bool is_open = events == std::set{kTradeEvent} && !has_actor && std::ranges::count(keys, "partner") == 0;
+    keys[at] = is_open ? kUndecidedKey : has_actor ? "" : "actor";
+    if (is_open)
+      reading.ask_blocking(
+          "columns", labels[at], "reporter_or_partner", {},
+          "Does this column name the trading partner (\"partner\") or the participant that reports (\"actor\")?",
+          {"partner", "actor"});
   }
+  RegisterMap& map = reading.map = map_with_columns(known, chosen, table, keys);
   const std::vector<std::string> valid = statistics_keys();
   std::erase_if(map.defaults, [&](const auto& one) { return std::ranges::count(valid, one.first) == 0; });
   ask_about_missing_columns(events, reading);

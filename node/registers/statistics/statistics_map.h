@@ -14,8 +14,10 @@ namespace kimberlite::registers {
 /// Returns true if the table has no certificate numbers, and has headings for periods or flows.
 bool is_statistics(const Table& table);
 
-/// Returns true if a column or its heading says which flow the figures belong to.
-bool has_flows_in_columns(const Table& table, const RegisterMap& known);
+/// Adds a column "Flow" to a table that names each flow once, on a line such as "Exports" above its rows. Does nothing
+/// if a column or its heading names a flow, or unless the table has sections of several flows. REQUIRES: the notes are
+/// still among the rows.
+void add_flow_column(Table& table, const RegisterMap& known);
 
 /// Returns true if the table has the columns year, iso2 and carats. These headings are a fixed format, so the table is
 /// imported without a review of its layout.

@@ -144,23 +144,21 @@ Result<void> map_write_offs(const Table& table, const RegisterMap& known, SheetR
                 absl::StrCat("this sheet lists write-offs, which need rules version 5, but the network uses version ",
                              reading.rules_version, ", or its nodes are offline"),
                 "Import the file once `kimberlite status` shows version 5.");
-  RegisterMap& map = reading.map = known;
-  map.event = kWriteOffEvent;
-  map.columns.clear();
-  // A remembered date or weight would also apply to next month's sheet.
-  std::erase_if(map.defaults, [](const auto& one) {
-    return one.first != "kind" && one.first != "trader" && one.first != kOriginKey && one.first != "cause";
-  });
   const std::vector<std::string> labels = column_labels(table.names);
   std::vector<WriteOffHeading> headings = write_off_headings(table);
+  std::vector<std::string> keys;
   for (std::size_t at = 0; at < labels.size(); ++at) {
-    std::string key = known.key_of(labels[at]);
+    std::string& key = keys.emplace_back(known.key_of(labels[at]));
     if (key == kUndecidedKey || (is_value_key(key) && std::ranges::count(kWriteOffKeys, key) == 0) ||
         (key == "carats" && names_polished_goods(labels[at])))
       key.clear();
     if (!key.empty() || known.is_dismissed(labels[at])) headings[at] = {};
-    if (has_place_in_map(table, at)) map.columns.emplace_back(labels[at], std::move(key));
   }
+  RegisterMap& map = reading.map = map_with_columns(known, kWriteOffEvent, table, keys);
+  // A remembered date or weight would also apply to next month's sheet.
+  std::erase_if(map.defaults, [](const auto& one) {
+    return one.first != "kind" && one.first != "trader" && one.first != kOriginKey && one.first != "cause";
+  });
   for (const std::string_view key : kWriteOffKeys) {
     std::vector<std::string> candidates;
     for (const bool is_explicit : {true, false}) {
