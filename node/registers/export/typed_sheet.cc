@@ -7,14 +7,17 @@
 #include <xlsxwriter.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <chrono>
 #include <optional>
 #include <semaphore>
+#include <utility>
 
 #include "node/registers/workbook/archive.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/files.h"
+#include "proto/base/whole_number.h"
 
 namespace kimberlite::registers {
 namespace {
@@ -33,21 +36,8 @@ std::unexpected<Error> workbook_not_written() {
               "Ask the node's operator to check the free space on its disk.");
 }
 
-const char* format_code_of(CellType type) {
-  switch (type) {
-    case CellType::kCount:
-      return "0";
-    case CellType::kHundredths:
-      return "#,##0.00";
-    case CellType::kDate:
-      return "yyyy\\-mm\\-dd";
-    case CellType::kTime:
-      return "yyyy\\-mm\\-dd hh:mm:ss";
-    case CellType::kText:
-      break;
-  }
-  return "@";
-}
+/// The number format of each CellType.
+constexpr std::array kFormatCodes{"@", "0", "#,##0.00", "yyyy\\-mm\\-dd", "yyyy\\-mm\\-dd hh:mm:ss"};
 
 /// Returns the number that a spreadsheet stores for the text, or nullopt if the cell must hold text.
 std::optional<double> number_to_store(const std::string& text, CellType type) {
@@ -64,10 +54,9 @@ std::optional<double> number_to_store(const std::string& text, CellType type) {
     const std::int64_t seconds = time->value / 1'000;
     return kSerialOf1970 + (static_cast<double>(seconds) / kDaySeconds);
   }
-  std::int64_t number = 0;
-  const char* const end = text.data() + text.size();
-  if (text.size() > kSpreadsheetDigitsMax || std::from_chars(text.data(), end, number).ptr != end) return std::nullopt;
-  return static_cast<double>(number) / (type == CellType::kHundredths ? 100 : 1);
+  const auto number = parse_whole_number<std::int64_t>(text);
+  if (!number || text.size() > kSpreadsheetDigitsMax) return std::nullopt;
+  return static_cast<double>(*number) / (type == CellType::kHundredths ? 100 : 1);
 }
 
 /// Escapes what the library does not: text that looks like an escape, and three characters that XML forbids.
@@ -103,7 +92,7 @@ class SheetFiller {
     for (const TypedColumn& column : columns) {
       const auto index = static_cast<lxw_col_t>(columns_.size());
       columns_.push_back({.typed = column, .index = index, .format = add_aligned_format(book, column.type)});
-      format_set_num_format(columns_.back().format, format_code_of(column.type));
+      format_set_num_format(columns_.back().format, kFormatCodes.at(std::to_underlying(column.type)));
       lxw_format* heading = add_aligned_format(book, column.type);
       format_set_bold(heading);
       format_set_text_wrap(heading);

@@ -159,22 +159,17 @@ struct PartReading {
   ElementFilter filter;
   XML_Parser parser;
   std::size_t& elements_left;
-  /// an error in the XML itself, as opposed to one from `reader`
-  std::optional<std::unexpected<Error>> fault = std::nullopt;
 
   static PartReading& of(void* data) { return *static_cast<PartReading*>(data); }
   void stop_after_fault() const {
-    if (reader.fault() || fault) XML_StopParser(parser, XML_FALSE);
+    if (reader.fault()) XML_StopParser(parser, XML_FALSE);
   }
 };
 
 void open_element(void* data, const char* name, const char** attributes) {
   PartReading& reading = PartReading::of(data);
-  if (reading.elements_left == 0)
-    reading.fault = unpacked_too_large();
-  else
-    --reading.elements_left;
   reading.filter.open(name, attributes);
+  if (!spend_budget(reading.elements_left, 1)) reading.reader.check(unpacked_too_large());
   reading.stop_after_fault();
 }
 
@@ -195,8 +190,8 @@ void forward_text(void* data, const char* text, int size) {
 void refuse_document_type(void* data, const char* /*name*/, const char* /*system*/, const char* /*known_as*/,
                           int /*has_internal_subset*/) {
   PartReading& reading = PartReading::of(data);
-  reading.fault = workbook_fault("this workbook contains an XML DOCTYPE declaration, which is not allowed",
-                                 "Copy the rows that you need into a new workbook.");
+  reading.reader.check(workbook_fault("this workbook contains an XML DOCTYPE declaration, which is not allowed",
+                                      "Copy the rows that you need into a new workbook."));
   reading.stop_after_fault();
 }
 
@@ -227,6 +222,12 @@ std::unexpected<Error> unpacked_too_large() {
                             " MB or " + std::to_string(kElementsMax) + " XML elements",
                         "The limit is " + std::to_string(kRowsMax) +
                             " rows, and fewer if the rows are wide. Split it into smaller workbooks.");
+}
+
+bool spend_budget(std::size_t& left, std::size_t amount) {
+  if (left < amount) return false;
+  left -= amount;
+  return true;
 }
 
 std::string_view without_prefix(std::string_view name) {
@@ -325,8 +326,7 @@ Result<void> WorkbookArchive::read(const std::string& part, PartReader& reader) 
   XML_Parser parser = XML_ParserCreate_MM(nullptr, &kParserMemory, nullptr);
   if (parser == nullptr) return part_fault(ZIP_ER_MEMORY);
   const absl::Cleanup free_parser = [parser] { XML_ParserFree(parser); };
-  PartReading reading{
-      .reader = reader, .filter = ElementFilter(reader), .parser = parser, .elements_left = elements_left_};
+  PartReading reading{reader, ElementFilter(reader), parser, elements_left_};
   XML_SetUserData(parser, &reading);
   XML_SetElementHandler(parser, open_element, close_element);
   XML_SetCharacterDataHandler(parser, forward_text);
@@ -334,20 +334,18 @@ Result<void> WorkbookArchive::read(const std::string& part, PartReader& reader) 
   bool has_begun = false;
   bool is_valid = true;
   TRY(unpack(part, [&](std::string_view piece) {
-    if (piece.size() > bytes_left_) {
-      reading.fault = unpacked_too_large();
+    if (!spend_budget(bytes_left_, piece.size())) {
+      reader.check(unpacked_too_large());
       return false;
     }
-    bytes_left_ -= piece.size();
     // Programs that fill in templates leave white space before the XML declaration, which XML forbids.
     if (!std::exchange(has_begun, true))
       piece.remove_prefix(std::min(piece.find_first_not_of(" \t\r\n"), piece.size()));
     is_valid = XML_Parse(parser, piece.data(), static_cast<int>(piece.size()), XML_FALSE) == XML_STATUS_OK;
     return is_valid;
   }));
-  if (is_valid && !reading.fault) is_valid = XML_Parse(parser, nullptr, 0, XML_TRUE) == XML_STATUS_OK;
+  if (is_valid && !reader.fault()) is_valid = XML_Parse(parser, nullptr, 0, XML_TRUE) == XML_STATUS_OK;
   if (reader.fault()) return std::unexpected(*reader.fault());
-  if (reading.fault) return *reading.fault;
   if (!is_valid) return damaged_workbook("its part \"" + part + "\" is not valid XML");
   return {};
 }

@@ -34,6 +34,9 @@ std::unexpected<Error> workbook_exceeds(std::size_t limit, const std::string& th
 /// Returns the error for a workbook that exceeds kUnpackedBytesMax or kElementsMax.
 std::unexpected<Error> unpacked_too_large();
 
+/// Subtracts `amount` from the remaining budget `left`. Returns false, and changes nothing, if the budget is too small.
+bool spend_budget(std::size_t& left, std::size_t amount);
+
 /// The attributes of one XML element. Names are matched without their namespace prefix, which differs between programs.
 class PartAttributes {
  public:
@@ -80,8 +83,6 @@ class PartReader {
 
   [[nodiscard]] const std::optional<Error>& fault() const { return fault_; }
   [[nodiscard]] Namespaces namespaces() const { return namespaces_; }
-
- protected:
   /// Stops the parser if `result` is an error. Only the first error is kept.
   void check(Result<void> result) {
     if (!result && !fault_) fault_ = std::move(result).error();
@@ -117,6 +118,11 @@ class WorkbookArchive {
   /// Streams a part into `reader`. Fails with BAD_REQUEST if the part is missing, damaged, encrypted or too large. Also
   /// returns any error that `reader` reports.
   Result<void> read(const std::string& part, PartReader& reader);
+  /// Like read(), for a part that a workbook can do without. Some programs name such a part but omit it, or leave it
+  /// empty.
+  Result<void> read_optional(const std::string& part, PartReader& reader) {
+    return size_of(part) == 0 ? Result<void>{} : read(part, reader);
+  }
   /// Passes the unpacked bytes of a part to `take` in pieces, until the part ends or `take` returns false. The caller
   /// must limit the number of bytes. Fails with BAD_REQUEST if the part is missing, damaged or encrypted.
   Result<void> unpack(const std::string& part, const std::function<bool(std::string_view)>& take);

@@ -9,13 +9,6 @@
 namespace kimberlite::registers {
 namespace {
 
-/// Subtracts `amount` from the remaining budget `left`. Returns false, and changes nothing, if the budget is too small.
-bool spend_budget(std::size_t& left, std::size_t amount) {
-  if (left < amount) return false;
-  left -= amount;
-  return true;
-}
-
 std::unexpected<Error> budget_exceeded() {
   return workbook_fault("this workbook has too many cells or too much text", "Split it into smaller workbooks.");
 }
@@ -80,25 +73,6 @@ Result<void> GridBuilder::repeat_row(std::size_t times) {
   return {};
 }
 
-void GridBuilder::expand_repetitions() {
-  if (repetitions_.empty()) return;
-  std::size_t total = grid_.rows.size();
-  for (const Repetition& repetition : repetitions_) total += repetition.times;
-  std::vector<Row> rows;
-  rows.reserve(total);
-  auto next = repetitions_.begin();
-  for (std::size_t row = 0; row < grid_.rows.size(); ++row) {
-    rows.push_back(std::move(grid_.rows[row]));
-    for (; next != repetitions_.end() && next->row == row; ++next) {
-      for (std::size_t time = 0; time < next->times; ++time) {
-        rows.push_back(rows.back());
-        ++rows.back().line;
-      }
-    }
-  }
-  grid_.rows = std::move(rows);
-}
-
 Result<void> GridBuilder::comment(std::uint64_t line, std::string text) {
   if (is_blank_text(text)) return {};
   if (!spend_budget(budget_.comments, 1))
@@ -116,14 +90,14 @@ Result<void> GridBuilder::merge(const MergedArea& area) {
 }
 
 Result<Grid> GridBuilder::finish() && {
-  expand_repetitions();
+  for (const auto& [row, times] : repetitions_)
+    for (std::size_t time = 1; time <= times; ++time) grid_.rows.emplace_back(grid_.rows[row]).line += time;
+  if (!repetitions_.empty()) std::ranges::sort(grid_.rows, {}, &Row::line);
   std::ranges::sort(grid_.comments, {}, [](const CellComment& note) { return std::tie(note.line, note.text); });
   std::ranges::sort(struck_cells_);
-  const auto row_at = [&](std::uint64_t line) { return std::ranges::lower_bound(grid_.rows, line, {}, &Row::line); };
   // Users merge entire rows and columns, so clip each area to the rows and columns that hold data.
-  const std::size_t columns = columns_;
   for (const MergedArea& area : merged_) {
-    const auto first = row_at(area.first_line);
+    const auto first = std::ranges::lower_bound(grid_.rows, area.first_line, {}, &Row::line);
     if (first == grid_.rows.end() || first->line != area.first_line) continue;
     if (first->cells.size() <= area.first_column || first->cells[area.first_column].empty()) continue;
     const CellValue value{
@@ -131,7 +105,7 @@ Result<Grid> GridBuilder::finish() && {
         .exact = first->is_exact(area.first_column),
         .struck = std::ranges::binary_search(struck_cells_, cell_position(area.first_line, area.first_column))};
     for (auto row = first; row != grid_.rows.end() && row->line <= area.last_line; ++row) {
-      for (std::size_t column = area.first_column; column <= area.last_column && column < columns; ++column) {
+      for (std::size_t column = area.first_column; column <= area.last_column && column < columns_; ++column) {
         if (row == first && column == area.first_column) continue;
         TRY(set(*row, column, value));
         if (row->merged.size() <= column) row->merged.resize(column + 1);

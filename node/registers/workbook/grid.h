@@ -79,7 +79,6 @@ class GridBuilder {
   };
 
   Result<void> set(Row& row, std::size_t column, CellValue value);
-  void expand_repetitions();
 
   Grid grid_;
   GridBudget& budget_;

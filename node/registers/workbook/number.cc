@@ -31,12 +31,8 @@ Digits digits_of(double number) {
       std::to_chars(text.data(), text.data() + text.size(), number, std::chars_format::scientific, kExactDigits - 1);
   const std::string_view written(text.data(), end);  // "1.34520000000000e+02"
   const std::size_t exponent_at = written.find('e');
-  Digits result{.digits = written.front() + std::string(written.substr(2, exponent_at - 2))};
-  std::string_view exponent = written.substr(exponent_at + 1);
-  if (exponent.starts_with('+')) exponent.remove_prefix(1);
-  std::from_chars(exponent.data(), exponent.data() + exponent.size(), result.before_point);
-  ++result.before_point;
-  return result;
+  return {.digits = written.front() + std::string(written.substr(2, exponent_at - 2)),
+          .before_point = std::stoi(std::string(written.substr(exponent_at + 1))) + 1};
 }
 
 std::optional<double> stored_number(std::string_view text) {
@@ -338,7 +334,6 @@ FormatCode::FormatCode(std::string_view code) {
 }
 
 const NumberFormat& FormatCode::section_for(std::string_view number) const {
-  static const NumberFormat kAsStored;
   for (const auto& [condition, format] : sections_)
     if (condition.holds_for(number)) return format;
   return kAsStored;
@@ -380,6 +375,12 @@ CellValue format_cell(std::string_view number, const NumberFormat& format, std::
   if (format.is_percent) text += '%';
   const bool is_other_dollar = !format.other_dollar.empty() && is_bare_dollar_sign(before + after);
   return {.text = std::move(text), .exact = is_exact, .other_dollar = is_other_dollar ? format.other_dollar : ""};
+}
+
+CellValue date_cell(std::string_view value, std::string_view otherwise) {
+  const std::string_view day = value.substr(0, value.find('T'));
+  return parse_date(day) ? CellValue{.text = std::string(day), .exact = true}
+                         : CellValue{.text = std::string(otherwise)};
 }
 
 }  // namespace kimberlite::registers

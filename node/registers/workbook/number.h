@@ -44,6 +44,9 @@ struct NumberFormat {
   void add_within(int digits_behind, std::string_view sign);
 };
 
+/// The format that shows a number as it is stored.
+inline const NumberFormat kAsStored;
+
 /// Normalize the literal text before or after the digits, by removing spaces that only serve for alignment.
 std::string unit_before(std::string_view literal);
 std::string unit_after(std::string_view literal);
@@ -86,5 +89,9 @@ std::string_view built_in_format(int id);
 /// or in Excel's 1900 date system if it is nullopt. Text that is not a number is returned unchanged.
 CellValue format_cell(std::string_view number, const NumberFormat& format,
                       std::optional<std::int32_t> day_zero = std::nullopt);
+
+/// Returns the date of a value that can also have a time, such as "2026-12-23T10:00:00". If it is no date, returns the
+/// text `otherwise`.
+CellValue date_cell(std::string_view value, std::string_view otherwise);
 
 }  // namespace kimberlite::registers

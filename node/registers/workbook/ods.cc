@@ -45,11 +45,6 @@ bool is_currency_code(std::string_view text) {
   return text.size() == 3 && std::ranges::all_of(text, [](char sign) { return sign >= 'A' && sign <= 'Z'; });
 }
 
-/// Returns the date of a value that can also have a time: "2026-12-23" for "2026-12-23T10:00:00".
-std::string date_part(std::string_view value) {
-  return std::string(value.substr(0, value.find('T')));
-}
-
 /// Returns true if the element only groups the rows or columns of a sheet.
 bool groups_rows_or_columns(std::string_view name) {
   return name == "table-rows" || name == "table-header-rows" || name == "table-columns" ||
@@ -84,17 +79,12 @@ class OdsContent : public PartReader {
       if (styles_.fault()) check(std::unexpected(*styles_.fault()));
       return enters;
     }
-    if (element.is("body", "spreadsheet")) {
-      has_sheets_ = true;
-      return true;
-    }
-    if (element.is("spreadsheet", "table")) {
-      open_sheet(attributes);
-      return true;
-    }
+    if (element.is("body", "spreadsheet")) has_sheets_ = true;
+    if (element.is("spreadsheet", "table")) open_sheet(attributes);
     if (element.is("calculation-settings", "null-date"))
-      day_zero_ = parse_date(date_part(attributes["date-value"])).value_or(day_zero_);
-    return element.depth <= 2 || element.is("spreadsheet", "calculation-settings");
+      day_zero_ = parse_date(date_cell(attributes["date-value"], {}).text).value_or(day_zero_);
+    return element.depth <= 2 || in_sheet_ || element.is("body", "spreadsheet") ||
+           element.is("spreadsheet", "calculation-settings");
   }
 
   void on_text(std::string_view text) override {
@@ -120,10 +110,11 @@ class OdsContent : public PartReader {
     }
   }
 
-  [[nodiscard]] bool has_sheets() const { return has_sheets_; }
-
   /// Returns the sheets. Repeated rows are expanded only now, after all of them have been counted.
   Result<std::vector<Grid>> finish() {
+    if (!has_sheets_)
+      return workbook_fault("this file is a text document or another document without sheets",
+                            "Copy its table into a spreadsheet.");
     std::vector<Grid> grids;
     for (GridBuilder& sheet : sheets_) {
       TRY_ASSIGN(auto grid, std::move(sheet).finish());
@@ -234,10 +225,7 @@ class OdsContent : public PartReader {
       return {.text =
                   has_failed ? cell.text : cell.formula.substr(std::min(cell.formula.find('='), cell.formula.size()))};
     if (cell.kind == "boolean") return {.text = cell.value == "true" ? "TRUE" : "FALSE"};
-    if (cell.kind == "date") {
-      const std::string day = date_part(cell.value);
-      return parse_date(day) ? CellValue{.text = day, .exact = true} : CellValue{.text = cell.text};
-    }
+    if (cell.kind == "date") return date_cell(cell.value, cell.text);
     if (cell.kind == "float" || cell.kind == "percentage" || cell.kind == "currency") {
       const NumberFormat& format = styles_.cell_format(style_of(cell), cell.value);
       if (cell.kind != "currency") return format_cell(cell.value, format, day_zero_);
@@ -292,18 +280,13 @@ class OdsContent : public PartReader {
 }  // namespace
 
 Result<std::vector<Grid>> read_ods(WorkbookArchive& archive) {
-  if (archive.has("META-INF/manifest.xml")) {
-    Manifest manifest;
-    TRY(archive.read("META-INF/manifest.xml", manifest));
-  }
+  Manifest manifest;
+  if (archive.has("META-INF/manifest.xml")) TRY(archive.read("META-INF/manifest.xml", manifest));
   TRY(check_ods_row_count(archive, "content.xml"));
   OdsStyles styles;
-  if (archive.size_of("styles.xml") > 0) TRY(archive.read("styles.xml", styles));
+  TRY(archive.read_optional("styles.xml", styles));
   OdsContent content(styles);
   TRY(archive.read("content.xml", content));
-  if (!content.has_sheets())
-    return workbook_fault("this file is a text document or another document without sheets",
-                          "Copy its table into a spreadsheet.");
   return content.finish();
 }
 

@@ -118,7 +118,6 @@ void OdsStyles::on_close(const PartElement& element) {
 }
 
 const NumberFormat& OdsStyles::cell_format(std::string_view style, std::string_view number) const {
-  static const NumberFormat kAsStored;
   for (int ancestors = 0; ancestors < kAncestorsMax; ++ancestors) {
     const auto cell = cells_.find(style);
     if (cell == cells_.end()) break;

@@ -43,7 +43,7 @@ class Relations : public PartReader {
         own_part_((folder_ / "_rels" / (source.filename().string() + ".rels")).generic_string()) {}
 
   Result<void> read() { return archive_.read(own_part_, *this); }
-  Result<void> read_if_present() { return archive_.size_of(own_part_) == 0 ? Result<void>{} : read(); }
+  Result<void> read_if_present() { return archive_.read_optional(own_part_, *this); }
 
   bool on_open(const PartElement& element, const PartAttributes& attributes) override {
     if (element.name != "Relationship") return element.is_root();
@@ -127,7 +127,6 @@ class BookStyles : public PartReader {
   }
 
   [[nodiscard]] const NumberFormat& format_of(std::size_t style, std::string_view number) const {
-    static const NumberFormat kAsStored;
     return style < styles_.size() ? styles_[style].code->section_for(number) : kAsStored;
   }
   [[nodiscard]] bool is_struck(std::size_t style) const {
@@ -158,16 +157,21 @@ std::string without_escapes(std::string text) {
   return text;
 }
 
-/// Concatenates the runs of a rich text. Phonetic runs are skipped.
-class RichText {
+/// The base of the readers of parts with rich texts. It concatenates the runs of a text, and skips phonetic runs.
+class RichTextReader : public PartReader {
  public:
+  void on_text(std::string_view text) override {
+    if (in_piece_) check(add_text(piece_, text));
+  }
+
+ protected:
   struct Text {
     std::string text;
     TextStrike strike;
   };
 
   /// Handles an element inside the text's container. Returns true if the element should be entered.
-  bool open(const PartElement& element, const PartAttributes& attributes) {
+  bool open_in_text(const PartElement& element, const PartAttributes& attributes) {
     if (element.is("rPr", "strike")) run_is_struck_ = attributes.flag("val", true);
     if (element.name != "t") return element.name == "r" || element.is("r", "rPr");
     in_piece_ = true;
@@ -175,36 +179,36 @@ class RichText {
     piece_.clear();
     return true;
   }
-  Result<void> add(std::string_view text) { return in_piece_ ? add_text(piece_, text) : Result<void>{}; }
-  Result<void> close(const PartElement& element) {
+  void close_in_text(const PartElement& element) {
     if (element.name == "r") run_is_struck_.reset();
-    if (!std::exchange(in_piece_, false)) return {};
-    strike_.add_run(piece_, run_is_struck_);
-    return add_text(text_, keeps_blanks_ ? piece_ : trimmed(piece_));
+    if (!std::exchange(in_piece_, false)) return;
+    text_.strike.add_run(piece_, run_is_struck_);
+    check(add_text(text_.text, keeps_blanks_ ? piece_ : trimmed(piece_)));
   }
-  Text take() { return {.text = without_escapes(std::exchange(text_, {})), .strike = std::exchange(strike_, {})}; }
+  Text take_text() {
+    text_.text = without_escapes(std::move(text_.text));
+    return std::exchange(text_, {});
+  }
 
  private:
-  std::string text_;
+  Text text_;
   std::string piece_;
-  TextStrike strike_;
   std::optional<bool> run_is_struck_;
   bool in_piece_{};
   bool keeps_blanks_{};
 };
 
 /// Reads the shared string table, to which cells refer by index.
-class SharedStrings : public PartReader {
+class SharedStrings : public RichTextReader {
  public:
   bool on_open(const PartElement& element, const PartAttributes& attributes) override {
-    if (element.depth > 2) return text_.open(element, attributes);
+    if (element.depth > 2) return open_in_text(element, attributes);
     return element.is_root() || element.name == "si";
   }
-  void on_text(std::string_view text) override { check(text_.add(text)); }
   void on_close(const PartElement& element) override {
-    check(text_.close(element));
+    close_in_text(element);
     if (element.name != "si") return;
-    const RichText::Text item = text_.take();
+    const Text item = take_text();
     all_ += item.text;
     ends_.push_back(static_cast<std::uint32_t>(all_.size()));
     strikes_.push_back(item.strike);
@@ -221,7 +225,6 @@ class SharedStrings : public PartReader {
   [[nodiscard]] TextStrike strike_at(std::size_t number) const { return strikes_[number]; }
 
  private:
-  RichText text_;
   std::string all_;
   std::vector<std::uint32_t> ends_;
   std::vector<TextStrike> strikes_;
@@ -250,25 +253,24 @@ std::uint64_t line_of(std::string_view cell) {
 }
 
 /// Reads the comments of one sheet. Excel also stores a copy of each threaded comment in this part.
-class SheetComments : public PartReader {
+class SheetComments : public RichTextReader {
  public:
   explicit SheetComments(GridBuilder& grid) : grid_(grid) {}
 
   bool on_open(const PartElement& element, const PartAttributes& attributes) override {
     constexpr std::size_t kTextDepth = 4;
-    if (element.depth > kTextDepth) return text_.open(element, attributes);
+    if (element.depth > kTextDepth) return open_in_text(element, attributes);
     if (!element.is("commentList", "comment"))
       return element.is_root() || element.is("comments", "commentList") || element.is("comment", "text");
     line_ = line_of(attributes["ref"]);
     return true;
   }
-  void on_text(std::string_view text) override { check(text_.add(text)); }
   void on_close(const PartElement& element) override {
-    check(text_.close(element));
+    close_in_text(element);
     if (element.name != "comment") return;
     // The copy of a threaded comment begins with a notice from Excel, which ends with this link in every language.
     constexpr std::string_view kNoticeEnd = "linkid=870924";
-    std::string text = text_.take().text;
+    std::string text = take_text().text;
     if (const std::size_t at = text.find(kNoticeEnd); text.starts_with('[') && at != std::string::npos)
       text.erase(0, text.find_first_not_of(" \r\n", at + kNoticeEnd.size()));
     if (line_ > 0) check(grid_.comment(line_, std::move(text)));
@@ -277,7 +279,6 @@ class SheetComments : public PartReader {
  private:
   GridBuilder& grid_;
   std::uint64_t line_{};
-  RichText text_;
 };
 
 struct XlsxCell {
@@ -290,14 +291,14 @@ struct XlsxCell {
 };
 
 /// Reads the cells of one sheet. Hidden rows are included, and marked.
-class SheetCells : public PartReader {
+class SheetCells : public RichTextReader {
  public:
   SheetCells(const BookContext& context, GridBuilder& grid) : context_(context), grid_(grid) {}
 
   bool on_open(const PartElement& element, const PartAttributes& attributes) override {
     into_ = nullptr;
     if (cell_) {
-      if (element.parent != "c") return text_.open(element, attributes);
+      if (element.parent != "c") return open_in_text(element, attributes);
       if (element.name == "f") into_ = &cell_->formula.emplace();
       if (element.name == "v") into_ = &cell_->value.emplace();
       return into_ != nullptr || element.name == "is";
@@ -317,12 +318,12 @@ class SheetCells : public PartReader {
   }
   void on_text(std::string_view text) override {
     if (into_ != nullptr) check(add_text(*into_, text));
-    if (cell_) check(text_.add(text));
+    RichTextReader::on_text(text);
   }
   void on_close(const PartElement& element) override {
     into_ = nullptr;
     if (!cell_) return;
-    check(text_.close(element));
+    close_in_text(element);
     if (element.name != "c") return;
     check(put_cell(*cell_));
     cell_.reset();
@@ -373,14 +374,14 @@ class SheetCells : public PartReader {
     return cell.value && (!cell.value->empty() || cell.type == "str");
   }
 
-  Result<CellValue> value_of(const XlsxCell& cell) {
-    RichText::Text rich = text_.take();
+  Result<void> put_cell(const XlsxCell& cell) {
+    Text rich = take_text();
     const std::string_view stored = trimmed(cell.value ? *cell.value : std::string_view());
     const bool shows_formula = cell.formula && !is_computed(cell);
     if (shows_formula || (rich.text.empty() && cell.type != "s")) {
       CellValue value = shows_formula ? CellValue{.text = "=" + *cell.formula} : plain_value_of(cell, stored);
       value.struck = cell.has_struck_font;
-      return value;
+      return grid_.put(line_, cell.column, std::move(value));
     }
     if (cell.type == "s" && !stored.empty()) {
       const std::size_t number = number_in(stored, SIZE_MAX);
@@ -388,12 +389,8 @@ class SheetCells : public PartReader {
       if (!text) return damaged_workbook("the text of a cell is missing");
       rich = {.text = std::string(*text), .strike = context_.texts.strike_at(number)};
     }
-    return CellValue{.text = std::move(rich.text), .struck = rich.strike.is_struck(cell.has_struck_font)};
-  }
-
-  Result<void> put_cell(const XlsxCell& cell) {
-    TRY_ASSIGN(CellValue value, value_of(cell));
-    return grid_.put(line_, cell.column, std::move(value));
+    const bool is_struck = rich.strike.is_struck(cell.has_struck_font);
+    return grid_.put(line_, cell.column, {.text = std::move(rich.text), .struck = is_struck});
   }
 
   /// Returns the value of a cell that has no rich text. `value` is the cell's trimmed value.
@@ -402,10 +399,7 @@ class SheetCells : public PartReader {
     if (cell.type == "b") return {.text = value == "0" || value == "false" ? "FALSE" : "TRUE"};
     if (cell.type == "str" || cell.type == "inlineStr" || cell.type == "e")
       return CellValue{.text = without_escapes(*cell.value)};
-    if (cell.type == "d") {
-      const std::string day(value.substr(0, value.find('T')));
-      return parse_date(day) ? CellValue{.text = day, .exact = true} : CellValue{.text = std::string(value)};
-    }
+    if (cell.type == "d") return date_cell(value, value);
     return format_cell(value, context_.styles.format_of(cell.style, value), context_.book.day_zero);
   }
 
@@ -427,13 +421,7 @@ class SheetCells : public PartReader {
   std::size_t next_column_{};
   std::optional<XlsxCell> cell_;  ///< the cell that is being read
   std::string* into_{};           ///< destination of the next text: the cell's formula or value, or null
-  RichText text_;
 };
-
-/// Reads a part that a workbook can do without. Some programs name such a part but omit it, or leave it empty.
-Result<void> read_optional_part(WorkbookArchive& archive, const std::string& part, PartReader& reader) {
-  return archive.size_of(part) == 0 ? Result<void>{} : archive.read(part, reader);
-}
 
 Result<Grid> read_xlsx_sheet(WorkbookArchive& archive, const std::string& part, const BookContext& context,
                              GridBuilder builder) {
@@ -442,7 +430,7 @@ Result<Grid> read_xlsx_sheet(WorkbookArchive& archive, const std::string& part, 
   Relations relations(archive, part);
   TRY(relations.read_if_present());
   SheetComments comments(builder);
-  TRY(read_optional_part(archive, relations.part_of("comments"), comments));
+  TRY(archive.read_optional(relations.part_of("comments"), comments));
   return std::move(builder).finish();
 }
 
@@ -460,8 +448,8 @@ Result<std::vector<Grid>> read_xlsx(WorkbookArchive& archive) {
   TRY(archive.read(main, context.book));
   Relations relations(archive, main);
   TRY(relations.read());
-  TRY(read_optional_part(archive, relations.part_of("styles", "styles.xml"), context.styles));
-  TRY(read_optional_part(archive, relations.part_of("sharedStrings", "sharedStrings.xml"), context.texts));
+  TRY(archive.read_optional(relations.part_of("styles", "styles.xml"), context.styles));
+  TRY(archive.read_optional(relations.part_of("sharedStrings", "sharedStrings.xml"), context.texts));
 
   std::vector<Book::Sheet> sheets;
   std::vector<std::string> parts;
