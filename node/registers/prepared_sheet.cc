@@ -32,16 +32,15 @@ SheetKind kind_of_sheet(const Table& table, const std::string& event, bool is_ne
 /// columns need no answer unless they mention a cancellation or a unit.
 Result<void> map_event_sheet(const Table& table, RegisterMap& known, SheetReading& reading) {
   TRY_ASSIGN(const auto keys, event_columns(table, reading.rules_version));
-  const std::vector<std::string> labels = column_labels(table.names);
   reading.map = known;
   reading.map.event.clear();
   reading.map.columns.clear();
   reading.map.defaults.clear();
-  for (std::size_t at = 0; at < labels.size(); ++at) {
+  for (std::size_t at = 0; at < table.labels.size(); ++at) {
     if (!keys[at].empty() || !has_place_in_map(table, at)) continue;
-    const std::string key = known.key_of(labels[at]);
-    reading.map.columns.emplace_back(labels[at], key == kCancelledKey || key == kUnitKey ? key : "");
-    if (!known.is_dismissed(labels[at])) known.ignored[labels[at]] = kAnyText;
+    const std::string key = known.key_of(table.labels[at]);
+    reading.map.columns.emplace_back(table.labels[at], key == kCancelledKey || key == kUnitKey ? key : "");
+    if (!known.is_dismissed(table.labels[at])) known.ignored[table.labels[at]] = kAnyText;
   }
   return {};
 }
@@ -73,7 +72,7 @@ std::string event_of_columns(Table table, const ReadingOptions& options) {
 
 /// Sets `reading.layout`, and loads its saved maps. Content to the right of the header does not change the layout.
 Result<SavedMaps> load_layout(const Table& table, const ReadingOptions& options, SheetReading& reading) {
-  std::vector<std::string> labels = column_labels(table.names);
+  std::vector<std::string> labels = table.labels;
   const auto width = [](const Row& row) { return row.cells.size(); };
   labels.resize(std::min(labels.size(), width(std::ranges::max(table.header, {}, width))));
   reading.event_of_layout = options.event;
@@ -92,8 +91,7 @@ Result<SavedMaps> load_layout(const Table& table, const ReadingOptions& options,
 /// Joins a header of several rows, unless the user has already imported this sheet by its main row of headings.
 Result<SavedMaps> settle_header(Table& table, const ReadingOptions& options, SheetReading& reading) {
   TRY_ASSIGN(auto saved, load_layout(table, options, reading));
-  const std::vector<std::string> labels = column_labels(table.names);
-  const auto is_here = [&](const auto& column) { return std::ranges::count(labels, column.first) > 0; };
+  const auto is_here = [&](const auto& column) { return std::ranges::count(table.labels, column.first) > 0; };
   if (saved.own && !saved.own->event.empty() && std::ranges::all_of(saved.own->columns, is_here)) return saved;
   join_heading_rows(table);
   return table.header.size() == 1 ? saved : load_layout(table, options, reading);
@@ -118,9 +116,8 @@ Result<void> check_is_about_diamonds(const Table& table, const SheetReading& rea
 }
 
 void add_examples(const Table& table, SheetReading& reading) {
-  const std::vector<std::string> labels = column_labels(table.names);
   for (const auto& [label, key] : reading.map.columns) {
-    const std::size_t column = index_of(labels, label);
+    const std::size_t column = index_of(table.labels, label);
     const auto row = std::ranges::find_if(table.rows, [&](const Row& one) { return !cell_text(one, column).empty(); });
     reading.examples.push_back(row == table.rows.end() ? "" : excerpt_of(cell_text(*row, column)));
   }

@@ -91,22 +91,6 @@ bool has_place_in_map(const Table& table, std::size_t column) {
       table.rows, [&](const Row& row) { return column < row.cells.size() && !trimmed(row.cells[column]).empty(); });
 }
 
-std::vector<std::string> column_labels(const std::vector<std::string>& names) {
-  constexpr std::size_t kLetters = 26;
-  std::vector<std::string> labels;
-  std::set<std::string> taken;
-  for (std::size_t at = 0; at < names.size(); ++at) {
-    std::string letters;
-    for (std::size_t rest = at + 1; rest > 0; rest = (rest - 1) / kLetters)
-      letters.insert(0, 1, static_cast<char>('A' + (rest - 1) % kLetters));
-    const std::string name = names[at].empty() ? "column " + letters : names[at];
-    std::string label = name;
-    for (int count = 2; !taken.insert(label).second; ++count) label = name + " (" + std::to_string(count) + ")";
-    labels.push_back(std::move(label));
-  }
-  return labels;
-}
-
 Result<std::vector<std::string>> event_columns(const Table& table, std::uint32_t rules_version) {
   const std::set<std::string> line_keys = known_keys(rules_version);
   const std::set<std::string> later_keys = later_keys_in(table, rules_version);
@@ -131,11 +115,10 @@ Result<std::vector<std::string>> event_columns(const Table& table, std::uint32_t
 
 RegisterMap map_with_columns(RegisterMap known, std::string_view event, const Table& table,
                              const std::vector<std::string>& keys) {
-  const std::vector<std::string> labels = column_labels(table.names);
   known.event = event;
   known.columns.clear();
-  for (std::size_t at = 0; at < labels.size(); ++at)
-    if (has_place_in_map(table, at)) known.columns.emplace_back(labels[at], keys[at]);
+  for (std::size_t at = 0; at < table.labels.size(); ++at)
+    if (has_place_in_map(table, at)) known.columns.emplace_back(table.labels[at], keys[at]);
   return known;
 }
 

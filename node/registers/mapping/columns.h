@@ -34,9 +34,6 @@ bool has_event_column(const std::vector<std::string>& cells);
 std::size_t problem_column(const std::vector<std::string>& names);
 /// Returns false for the columns that a map omits: the errors of failed rows, and columns without heading and content.
 bool has_place_in_map(const Table& table, std::size_t column);
-/// Returns a unique label for each column, for use in a map. A second "Carats" becomes "Carats (2)", and a column
-/// without a heading is labelled like "column D".
-std::vector<std::string> column_labels(const std::vector<std::string>& names);
 /// Maps each heading of an event sheet to its key, which is empty if the heading names no field. Fails with BAD_REQUEST
 /// if a column appears twice, or if a heading looks like a misspelled field name, because its data would otherwise be
 /// ignored. A field of rules version 5 or later counts only if a row has its event.

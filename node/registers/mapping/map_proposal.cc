@@ -76,15 +76,14 @@ class Proposer {
         known_(known),
         extra_keys_(extra_keys(event)),
         unassigned_(fields_of_event(event, options.rules_version)) {
-    const std::vector<std::string> labels = column_labels(table.names);
     // Without a date of issue beside it, "Date of export" may be that date.
     const bool dates_own_event =
         event.name != kIssueEvent || known_.has_key(kIssueDateKey) ||
         std::ranges::any_of(table.names, [](const std::string& name) {
           return column_key(name) == kIssueDateKey || meaning_of_heading(name).may_be(kIssueDateKey);
         });
-    for (std::size_t at = 0; at < labels.size(); ++at) {
-      columns_.push_back({labels[at], meaning_of_heading(table.names[at]), column_key(table.names[at]),
+    for (std::size_t at = 0; at < table.labels.size(); ++at) {
+      columns_.push_back({table.labels[at], meaning_of_heading(table.names[at]), column_key(table.names[at]),
                           ColumnCells(table.rows, at, options.participants), "", false});
       if (std::string key = local_date_key_of(table.names[at]); dates_own_event && field_named(key) != nullptr)
         columns_.back().meaning = {{std::move(key)}, false, {}};
@@ -92,7 +91,7 @@ class Proposer {
       if (columns_.back().own_key == kAllocatedKey) columns_.back().own_key.clear();
       // A declared weight is no measurement.
       if (event.name.starts_with("receipt.") && field_named("declared_carats") != nullptr &&
-          normalized_words(labels[at]).contains("declar"))
+          normalized_words(table.labels[at]).contains("declar"))
         std::ranges::replace(columns_.back().meaning.keys, std::string("carats"), std::string("declared_carats"));
       // A heading such as "Country" means the other side.
       if (auto& keys = columns_.back().meaning.keys; keys.size() > 1 && is_printed_key(event.name, "importer"))
@@ -445,14 +444,13 @@ std::size_t columns_read(const RegisterMap& map) {
 
 /// Returns false if there is no column of certificate numbers, or if it is empty although the table has rows.
 bool has_numbers(const Table& table, const RegisterMap& map) {
-  const std::size_t column = map.find(column_labels(table.names), kNumberKey);
+  const std::size_t column = map.find(table.labels, kNumberKey);
   return column < table.names.size() && (table.rows.empty() || !ColumnCells(table.rows, column, {}).example().empty());
 }
 
 /// Returns the code of the country that issued the table's first certificate, or "".
 std::string first_exporter(const Table& table, const RegisterMap& map, const ParticipantNames& participants) {
-  const std::string example =
-      ColumnCells(table.rows, map.find(column_labels(table.names), kNumberKey), participants).certificate();
+  const std::string example = ColumnCells(table.rows, map.find(table.labels, kNumberKey), participants).certificate();
   return country_of(example.substr(0, 2), participants).value_or(Country()).code;
 }
 
@@ -460,10 +458,9 @@ std::string first_exporter(const Table& table, const RegisterMap& map, const Par
 /// unknown.
 bool lists_own_production(const Table& table, const RegisterMap& map, const std::string& exporter,
                           const ParticipantNames& participants) {
-  const std::vector<std::string> labels = column_labels(table.names);
-  const std::size_t number = map.find(labels, kNumberKey);
-  const std::size_t origin = map.find(labels, kOriginKey);
-  const std::size_t sources = map.find(labels, kSourcesKey);
+  const std::size_t number = map.find(table.labels, kNumberKey);
+  const std::size_t origin = map.find(table.labels, kOriginKey);
+  const std::size_t sources = map.find(table.labels, kSourcesKey);
   std::set<std::string> texts;
   for (const Row& row : table.rows)
     if (!cell_text(row, number).empty() && cell_text(row, sources).size() <= 1) texts.insert(cell_text(row, origin));

@@ -62,20 +62,20 @@ Question cells_question(const std::string& label, std::string_view why, const st
 class UnreadColumns {
  public:
   UnreadColumns(const Table& table, const ParticipantNames& participants, SheetReading& reading)
-      : table_(table), participants_(participants), reading_(reading), labels_(column_labels(table.names)) {
+      : table_(table), participants_(participants), reading_(reading) {
     const std::size_t event = place_of_key("action");
     const std::size_t number = place_of_key(kNumberKey);
     for (const Row& row : table.rows) {
       if (reading.kind == SheetKind::kEvents ? !has_amounts(cell_text(row, event)) : is_total_row(row)) continue;
       rows_.push_back(&row);
-      const bool continues = number < labels_.size() && (cell_text(row, number).empty() || row.is_merged(number));
+      const bool continues = number < table_.labels.size() && (cell_text(row, number).empty() || row.is_merged(number));
       records_ += continues || filled_cells(row) < 2 ? 0 : 1;
     }
   }
 
   /// Reviews one column. `before` is the reason for which it was ignored earlier, or empty. Returns its new key.
   std::string review(const std::string& label, std::string_view before) {
-    const std::size_t column = index_of(labels_, label);
+    const std::size_t column = index_of(table_.labels, label);
     if (is_ledger_heading(label)) {
       reading_.map.ignored[label] = kFromLedger;
       return {};
@@ -105,7 +105,7 @@ class UnreadColumns {
 
   /// Lists the alarming cells of a column that may hold any text.
   void watch(const std::string& label) {
-    const std::size_t column = index_of(labels_, label);
+    const std::size_t column = index_of(table_.labels, label);
     const bool is_mark = mentions_cancellation(label);
     const auto is_alarming = [&](const std::string& cell) {
       // Goods that are written off are expected to be "seized" or "polished".
@@ -145,13 +145,14 @@ class UnreadColumns {
   }
 
   [[nodiscard]] std::size_t place_of_key(std::string_view key) const {
-    return reading_.kind == SheetKind::kEvents ? index_of(labels_, key, column_key) : reading_.map.find(labels_, key);
+    return reading_.kind == SheetKind::kEvents ? index_of(table_.labels, key, column_key)
+                                               : reading_.map.find(table_.labels, key);
   }
 
   /// If the column may hold any text (`is_lenient`), only units that are known by name count as units.
   [[nodiscard]] ColumnContent content_of(std::size_t column, bool is_lenient) const {
     ColumnContent content;
-    const bool holds_units = !is_lenient && is_word(Word::kUnit, labels_[column]);
+    const bool holds_units = !is_lenient && is_word(Word::kUnit, table_.labels[column]);
     for (const Row* row : rows_) {
       const std::string cell = cell_text(*row, column);
       if (cell.empty()) continue;
@@ -218,19 +219,19 @@ class UnreadColumns {
     if (other_unit_in(name) == "per carat" && std::ranges::any_of(reading_.map.columns, is_value) &&
         std::ranges::all_of(content.texts, is_figure))
       reasons.emplace_back(kUnitPrice);
-    for (std::size_t other = 0; other < labels_.size(); ++other) {
-      const std::string key = reading_.map.key_of(labels_[other]);
+    for (std::size_t other = 0; other < table_.labels.size(); ++other) {
+      const std::string key = reading_.map.key_of(table_.labels[other]);
       // A second weight in a list of receipts may be the one that was found, even while it equals the first.
       const bool is_received_weight = key == "carats" && reading_.map.event.starts_with("receipt.");
       if (is_value_key(key) && !is_received_weight && is_copy(column, other))
-        reasons.push_back(std::string(kCopyOf) + labels_[other]);
+        reasons.push_back(std::string(kCopyOf) + table_.labels[other]);
     }
     return reasons;
   }
 
   /// Returns a question if the column mentions a cancellation or another unit.
   [[nodiscard]] std::optional<Question> alarm_about(std::size_t column, const ColumnContent& content) const {
-    const std::string& label = labels_[column];
+    const std::string& label = table_.labels[column];
     const bool is_answer = std::ranges::any_of(
         content.texts, [](const std::string& text) { return text != "-" && !is_word(Word::kNo, text); });
     const bool is_marked = !content.cancellation.empty() || (is_answer && mentions_cancellation(label));
@@ -307,7 +308,7 @@ class UnreadColumns {
     const ColumnCells cells(table_.rows, column, participants_);
     const bool has_figures = is_figure(content.first);
     for (const std::string& key : column_keys(reading_.map.event, reading_.rules_version))
-      if (is_value_key(key) && is_likely(key, labels_[column], cells, has_figures)) choices.push_back(key);
+      if (is_value_key(key) && is_likely(key, table_.labels[column], cells, has_figures)) choices.push_back(key);
     // A column with a reference, such as an invoice number, in every row marks no row as cancelled.
     const auto is_reference = [](const std::string& text) {
       return !text.contains(' ') && std::ranges::any_of(text, is_decimal_digit);
@@ -322,14 +323,14 @@ class UnreadColumns {
     const HeadingMeaning meaning = meaning_of_heading(table_.names[column]);
     if (reading_.kind == SheetKind::kStatistics && !meaning.other_unit.empty() && meaning.other_unit != "per carat" &&
         !meaning.keys.empty())
-      return other_unit_question(labels_[column], meaning.other_unit, meaning.keys.front());
+      return other_unit_question(table_.labels[column], meaning.other_unit, meaning.keys.front());
     if (before.empty() && is_constant(content) &&
         (content.filled > 1 || is_word(Word::kNo, content.first) || is_word(Word::kYes, content.first) ||
-         contains_word(Word::kStatus, labels_[column])) &&
+         contains_word(Word::kStatus, table_.labels[column])) &&
         !is_figure(content.first)) {
       const std::string text = excerpt_of(content.first);
       return cells_question(
-          labels_[column], "constant_column", text,
+          table_.labels[column], "constant_column", text,
           "Every row says \"" + text +
               "\" in this column, which would not be imported. Answer \"\" if that does not change what the rows "
               "mean, or choose what the column holds.",
@@ -340,7 +341,7 @@ class UnreadColumns {
     });
     const std::string example = excerpt_of(before.empty() || differs == content.texts.end() ? content.first : *differs);
     return cells_question(
-        labels_[column], before.empty() ? "unread_column" : "changed_column", example,
+        table_.labels[column], before.empty() ? "unread_column" : "changed_column", example,
         (before.empty() ? "This column would not be imported. It has cells such as \""
                         : "This column was ignored (" + printable(before) + "), but now it has cells such as \"") +
             example + "\". Answer \"\" to ignore it from now on, or choose what it holds.",
@@ -350,7 +351,6 @@ class UnreadColumns {
   const Table& table_;
   const ParticipantNames& participants_;
   SheetReading& reading_;
-  std::vector<std::string> labels_;
   std::vector<const Row*> rows_;
   std::size_t records_{};  ///< number of rows that begin a certificate or other record
 };

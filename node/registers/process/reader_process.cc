@@ -36,25 +36,25 @@ constexpr std::size_t kReadAtOnceBytes = 64 * 1024;
 
 // ------------------------------------------------------------------ parent process
 
-enum class ReadOutcome { kComplete, kTooLong, kTimedOut };
+std::unexpected<Error> limit_exceeded(const std::string& what) {
+  return fail(Reason::BAD_REQUEST, "file", "the file needs more than " + what,
+              "Split it into smaller files, or save the sheet as CSV.");
+}
 
-/// Reads into `response` until the child closes its output, the deadline passes or the size limit is exceeded.
-ReadOutcome read_response(int output, Clock::time_point deadline, std::string& response) {
+/// Reads until the child closes its output. Returns `too_slow` once the deadline passes, and fails if the response
+/// exceeds its size limit.
+Result<std::string> read_response(int output, Clock::time_point deadline, const std::unexpected<Error>& too_slow) {
+  std::string response;
   std::string piece(kReadAtOnceBytes, '\0');
   while (response.size() <= kReaderResponseBytesMax) {
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - Clock::now()).count();
     pollfd wanted{output, POLLIN, 0};
-    if (left <= 0 || ::poll(&wanted, 1, static_cast<int>(left)) == 0) return ReadOutcome::kTimedOut;
+    if (left <= 0 || ::poll(&wanted, 1, static_cast<int>(left)) == 0) return too_slow;
     const ssize_t bytes = ::read(output, piece.data(), piece.size());
-    if (bytes == 0) return ReadOutcome::kComplete;
+    if (bytes == 0) return response;
     response.append(piece, 0, static_cast<std::size_t>(std::max<ssize_t>(bytes, 0)));
   }
-  return ReadOutcome::kTooLong;
-}
-
-std::unexpected<Error> limit_exceeded(const std::string& what) {
-  return fail(Reason::BAD_REQUEST, "file", "the file needs more than " + what,
-              "Split it into smaller files, or save the sheet as CSV.");
+  return limit_exceeded(std::to_string(kReaderResponseBytesMax / kMegabyte) + " MB to display its contents");
 }
 
 std::unexpected<Error> spawn_failed() {
@@ -116,16 +116,14 @@ Result<std::string> run_reader_process(std::string_view request, const ReaderLim
   ::close(readers_end);
   if (!reader) return spawn_failed();
 
-  std::string response;
-  const ReadOutcome end = read_response(output, deadline, response);
-  if (end != ReadOutcome::kComplete) ::kill(*reader, SIGKILL);
+  const auto too_slow = limit_exceeded(std::to_string(limits.time.count()) + " seconds to read");
+  auto response = read_response(output, deadline, too_slow);
+  if (!response) ::kill(*reader, SIGKILL);
   int status = 0;
   while (::waitpid(*reader, &status, 0) < 0 && errno == EINTR) continue;
-  if (end == ReadOutcome::kTimedOut || (WIFSIGNALED(status) && WTERMSIG(status) == SIGXCPU))
-    return limit_exceeded(std::to_string(limits.time.count()) + " seconds to read");
-  if (end == ReadOutcome::kTooLong)
-    return limit_exceeded(std::to_string(kReaderResponseBytesMax / kMegabyte) + " MB to display its contents");
-  if (status != 0) return limit_exceeded(std::to_string(limits.memory_mb) + " MB of memory to read, or is damaged");
+  if (WIFSIGNALED(status) && WTERMSIG(status) == SIGXCPU) return too_slow;
+  if (response && status != 0)
+    return limit_exceeded(std::to_string(limits.memory_mb) + " MB of memory to read, or is damaged");
   return response;
 }
 

@@ -98,9 +98,8 @@ void CertificateRows::join(Draft& draft, Row row) {
       if (mark.second != ValueMark::kAbove) (draft.*marks).insert(mark);
   // The received figures of two rows add up only if the printed certificate's goods do.
   const bool has_own_weight = next.printed.event && next.printed.filled_fields->contains("carats");
-  if (draft.printed.event)
-    join_rows(draft.printed, std::move(next.printed), *event_kind_named(kRecordEvent), false, field_sets_);
-  join_rows(draft.line, std::move(next.line), event_, has_own_weight && draft.printed.event, field_sets_);
+  if (draft.printed.event) join_rows(draft.printed, std::move(next.printed), false, field_sets_);
+  join_rows(draft.line, std::move(next.line), has_own_weight && draft.printed.event, field_sets_);
 }
 
 ImportLine CertificateRows::finish(Draft& draft, std::map<std::uint64_t, ImportLine>& shipments) {

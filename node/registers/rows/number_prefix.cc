@@ -33,11 +33,10 @@ void add_number_prefixes(Table& table, const RegisterMap& answers, const Partici
                          SheetReading& reading) {
   // Among complete numbers, fewer digits are a count in a row of totals or a typing error.
   constexpr std::size_t kDigitsAmongComplete = 5;
-  const std::vector<std::string> labels = column_labels(table.names);
-  const std::size_t column = column_with_key(labels, answers, kNumberKey);
-  if (column == labels.size()) return;
-  const std::size_t exporter = column_with_key(labels, answers, "exporter");
-  const std::string answer = to_upper_ascii(answer_in(answers.prefix, labels[column]));
+  const std::size_t column = column_with_key(table.labels, answers, kNumberKey);
+  if (column == table.labels.size()) return;
+  const std::size_t exporter = column_with_key(table.labels, answers, "exporter");
+  const std::string answer = to_upper_ascii(answer_in(answers.prefix, table.labels[column]));
   const bool has_complete =
       std::ranges::any_of(table.rows, [&](const Row& row) { return !number_in_cell(cell_text(row, column)).empty(); });
   for (Row& row : table.rows) {
@@ -45,18 +44,18 @@ void add_number_prefixes(Table& table, const RegisterMap& answers, const Partici
     if (!only_digits(digits) || digits.size() > kNumberDigitsMax || filled_cells(row) < 2) continue;
     if ((has_complete && digits.size() < kDigitsAmongComplete) || is_total_row(row)) continue;
     digits.insert(0, kNumberDigits - std::min(kNumberDigits, digits.size()), '0');
-    const auto country = country_of(exporter < labels.size() ? cell_text(row, exporter) : answer, participants);
+    const auto country = country_of(exporter < table.labels.size() ? cell_text(row, exporter) : answer, participants);
     // The participant EC has printed both EC and EU before its eight digits, so its code does not give the prefix.
     const bool needs_answer =
-        exporter == labels.size() || (country && country->code == "EC" && digits.size() == kNumberDigitsMax);
-    std::string prefix = country && (!needs_answer || exporter == labels.size()) ? country->code : "";
+        exporter == table.labels.size() || (country && country->code == "EC" && digits.size() == kNumberDigitsMax);
+    std::string prefix = country && (!needs_answer || exporter == table.labels.size()) ? country->code : "";
     if (needs_answer && is_participant_code(answer)) prefix = answer;
     if (!prefix.empty()) {
       row.cells[column] = absl::StrCat(prefix, "-", digits);
       table.completed[{row.line, column}] = needs_answer ? ValueMark::kAnswer : ValueMark::kDerived;
     } else if (needs_answer) {
       reading.ask_nonblocking(
-          "prefix", labels[column], "no_prefix", {{"digits", digits}},
+          "prefix", table.labels[column], "no_prefix", {{"digits", digits}},
           absl::StrCat("The certificate number ", digits, " on line ", row.line,
                        " has no prefix. Which two letters precede such numbers on the certificates, as in BW-", digits,
                        "?"),
@@ -66,7 +65,7 @@ void add_number_prefixes(Table& table, const RegisterMap& answers, const Partici
 }
 
 void pad_short_numbers(Table& table, const RegisterMap& answers, const ReadingOptions& options) {
-  const std::size_t column = column_with_key(column_labels(table.names), answers, kNumberKey);
+  const std::size_t column = column_with_key(table.labels, answers, kNumberKey);
   if (column == table.names.size()) return;
   std::set<std::string> with_complete;
   std::map<std::string, std::vector<Row*>> short_rows;

@@ -94,8 +94,8 @@ bool is_date_field(const FieldDescriptor* field) {
 
 RegisterColumns::RegisterColumns(const Table& table, SheetReading& reading)
     : table_(table), reading_(reading), has_failed_rows_(problem_column(table.names) < table.names.size()) {
-  for (std::string& label : column_labels(table.names)) {
-    const ReadColumn& column = columns_.emplace_back(read_column(std::move(label), reading));
+  for (const std::string& label : table.labels) {
+    const ReadColumn& column = columns_.emplace_back(read_column(label, reading));
     const std::string key = reading.key_of_column(column.label);
     traits_.push_back({.repeats_above = !has_failed_rows_ && !is_measurement(column.field) &&
                                         answer_in(reading.map.empty, column.label) == "above",

@@ -30,17 +30,12 @@ void RegisterSums::add(const Row& row, bool is_sent) {
   }
 }
 
-bool RegisterSums::is_one_of(std::int64_t amount, const Sums& sums) {
-  const std::array known{sums.all.sent, sums.all.written, sums.since_last.sent, sums.since_last.written};
-  return std::ranges::find(known, amount) != known.end();
-}
-
 bool RegisterSums::is_sum(const Row& row) const {
   bool any = false;
   for (const Sums& sums : sums_) {
     if (!sums.readable || cell_text(row, sums.column).empty()) continue;
     const auto read = columns_.amount(row, sums.column);
-    if (!read || !is_one_of(*read, sums)) return false;
+    if (!read || !sums.include(*read)) return false;
     any = true;
   }
   return any;
@@ -49,7 +44,7 @@ bool RegisterSums::is_sum(const Row& row) const {
 void RegisterSums::compare(const Row& row, SheetReading& reading) {
   for (Sums& sums : sums_) {
     const auto read = columns_.amount(row, sums.column);
-    if (read && sums.readable && is_one_of(*read, sums))
+    if (read && sums.readable && sums.include(*read))
       ++reading.totals.matching_totals;
     else if (read && sums.readable)
       ask_about_total(row.line, columns_[sums.column].key, cell_text(row, sums.column), sums.all.sent, reading);

@@ -36,8 +36,11 @@ class RegisterSums {
     Sum all;
     Sum since_last;
     bool readable = true;  ///< false once a cell fails to parse; the column is then not compared
+
+    [[nodiscard]] bool include(std::int64_t amount) const {
+      return amount == all.sent || amount == all.written || amount == since_last.sent || amount == since_last.written;
+    }
   };
-  [[nodiscard]] static bool is_one_of(std::int64_t amount, const Sums& sums);
 
   const RegisterColumns& columns_;
   std::vector<Sums> sums_;

@@ -26,26 +26,16 @@ std::string lines_of(const ImportLine& first, const ImportLine& next) {
   return "lines " + std::to_string(first.number) + " and " + std::to_string(next.number);
 }
 
-/// Returns the event's list of goods, whose entries have their own carats and dollars, or null if it has none.
-const FieldDescriptor* goods_of(const EventKind& event) {
-  for (const FieldDescriptor* field : fields_in(*event.type)) {
-    const bool is_list = field->is_repeated() && field->message_type() != nullptr;
-    if (is_list && field->message_type()->FindFieldByName("value_cents") != nullptr) return field;
-  }
-  return nullptr;
-}
-
 class RowJoiner {
  public:
   /// `is_split` is true for a receipt whose rows are known to hold different goods.
-  RowJoiner(Message& into, const Message& more, const FieldDescriptor* goods, bool is_split)
-      : into_(into), more_(more), goods_(goods), is_split_(is_split) {}
+  RowJoiner(Message& into, const Message& more, bool is_split) : into_(into), more_(more), is_split_(is_split) {}
 
   /// Merges the second row's message into the first. Fails if they conflict, with a cause whose subject is that row.
   Result<void> run() {
     const auto& type = *into_.GetDescriptor();
     const bool adds_goods = goods_ != nullptr && (states(more_, "weight_centicarats") || states(more_, "value_cents"));
-    if (adds_goods && entries(more_) == 0)
+    if (adds_goods && !states(more_, "hs_lines"))
       return fail(Reason::BAD_REQUEST, json_name(*goods_), "lists no goods",
                   "Enter its HS code or, if that row is a total, write Total in it.");
     // The first row of a re-export may have the value of all its sources.
@@ -90,9 +80,6 @@ class RowJoiner {
     return field != nullptr &&
            (field->is_repeated() ? message.GetReflection()->FieldSize(message, field) > 0 : has(message, *field));
   }
-  [[nodiscard]] int entries(const Message& message) const {
-    return message.GetReflection()->FieldSize(message, goods_);
-  }
   [[nodiscard]] bool is_count(const FieldDescriptor& field) const {
     return (goods_ != nullptr || is_split_) && field.cpp_type() == FieldDescriptor::CPPTYPE_UINT32;
   }
@@ -112,16 +99,14 @@ class RowJoiner {
   /// Adds the last entry of the goods to an earlier one with the same HS code. Several national codes share one.
   void join_equal_goods() {
     const auto& reflection = *into_.GetReflection();
-    const int last = entries(into_) - 1;
-    const Message& added = reflection.GetRepeatedMessage(into_, goods_, last);
-    const auto& type = *goods_->message_type();
-    const auto code = [&](const Message& entry) { return entry.GetReflection()->GetString(entry, type.field(0)); };
+    const auto entry = [&](int at) {
+      return static_cast<v1::HsLine*>(reflection.MutableRepeatedMessage(&into_, goods_, at));
+    };
+    const int last = reflection.FieldSize(into_, goods_) - 1;
     for (int at = 0; at < last; ++at) {
-      Message& entry = *reflection.MutableRepeatedMessage(&into_, goods_, at);
-      if (code(entry) != code(added)) continue;
-      for (int part = 1; part < type.field_count(); ++part)
-        entry.GetReflection()->SetInt64(&entry, type.field(part),
-                                        figure_in(entry, *type.field(part)) + figure_in(added, *type.field(part)));
+      if (entry(at)->code() != entry(last)->code()) continue;
+      entry(at)->set_weight_centicarats(entry(at)->weight_centicarats() + entry(last)->weight_centicarats());
+      entry(at)->set_value_cents(entry(at)->value_cents() + entry(last)->value_cents());
       return reflection.RemoveLast(&into_, goods_);
     }
   }
@@ -133,7 +118,7 @@ class RowJoiner {
         sums[field] = figure_in(into_, *field) + figure_in(more_, *field);
     // MergeFrom fills in the fields that the first row omitted, and appends to its lists.
     into_.MergeFrom(more_);
-    if (goods_ != nullptr && entries(more_) > 0) join_equal_goods();
+    if (states(more_, "hs_lines")) join_equal_goods();
     if (const FieldDescriptor* origins = type.FindFieldByName("origins")) {
       const auto list = into_.GetReflection()->GetRepeatedFieldRef<std::string>(into_, origins);
       const std::set<std::string> distinct(list.begin(), list.end());
@@ -149,7 +134,7 @@ class RowJoiner {
 
   Message& into_;
   const Message& more_;
-  const FieldDescriptor* goods_;
+  const FieldDescriptor* goods_ = into_.GetDescriptor()->FindFieldByName("hs_lines");  ///< may be null
   bool is_split_;
 };
 
@@ -169,7 +154,7 @@ void list_origins(v1::CertificateIssue& first, v1::CertificateIssue& next) {
 
 }  // namespace
 
-void join_rows(ImportLine& first, ImportLine next, const EventKind& event, bool is_split, FilledFieldSets& field_sets) {
+void join_rows(ImportLine& first, ImportLine next, bool is_split, FilledFieldSets& field_sets) {
   first.last = next.last;
   if (first.fault) return;
   if (next.fault) {
@@ -185,7 +170,7 @@ void join_rows(ImportLine& first, ImportLine next, const EventKind& event, bool 
   const auto more = open_event(*next.event);
   const std::unique_ptr<Message> joined(content->message->New());
   joined->CopyFrom(*content->message);
-  if (auto merged = RowJoiner(*joined, *more->message, goods_of(event), is_split).run(); !merged) {
+  if (auto merged = RowJoiner(*joined, *more->message, is_split).run(); !merged) {
     Error& fault = merged.error();
     fault.message = fault.message.prefixed(lines_of(first, next) + " belong to one certificate, but the second ");
     return reject_line(first, std::move(fault));

@@ -12,7 +12,7 @@ namespace kimberlite::registers {
 /// Merges the line `next` into the line `first`: appends its list entries, and adds up carats, dollars and parcels.
 /// Sets `first.fault` if either row has an error, or if the rows are contradictory or ambiguous.
 /// `is_split` is true for a receipt whose rows are known to hold different goods.
-void join_rows(ImportLine& first, ImportLine next, const EventKind& event, bool is_split, FilledFieldSets& field_sets);
+void join_rows(ImportLine& first, ImportLine next, bool is_split, FilledFieldSets& field_sets);
 
 /// Adds a further row of the same certificate. Lists are united, and figures are added up unless they repeat. Fails
 /// with BAD_REQUEST if the rows differ in another field.

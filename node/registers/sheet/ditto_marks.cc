@@ -23,9 +23,8 @@ bool is_ditto_mark(std::string_view cell) {
 }
 
 void resolve_ditto_marks(Table& table, const SheetReading& reading) {
-  const std::vector<std::string> labels = column_labels(table.names);
-  for (std::size_t column = 0; column < labels.size(); ++column) {
-    const std::string key = reading.key_of_column(labels[column]);
+  for (std::size_t column = 0; column < table.labels.size(); ++column) {
+    const std::string key = reading.key_of_column(table.labels[column]);
     if (key.empty() || is_amount_key(key) || key.ends_with("parcels")) continue;
     const Row* above = nullptr;
     for (Row& row : table.rows) {

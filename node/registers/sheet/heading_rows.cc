@@ -100,6 +100,7 @@ void join_heading_rows(Table& table) {
     table.header.push_back(std::move(table.rows.front()));
     table.rows.erase(table.rows.begin());
   }
+  table.label_columns();
 }
 
 std::optional<ColumnOrder> order_of_headings(const Row& row, const Table& table) {

@@ -289,7 +289,7 @@ void SideText::settle_texts(Table& table) {
   if (reading_.kind == SheetKind::kStatistics || reading_.kind == SheetKind::kWriteOffs) return;
   const EventKind* event = event_kind_named(reading_.map.event);
   std::vector<ReadColumn> columns;
-  for (const std::string& label : column_labels(table.names)) {
+  for (const std::string& label : table.labels) {
     const std::string key = reading_.key_of_column(label);
     columns.push_back({label, key, event == nullptr ? nullptr : column_field(*event, key)});
   }
@@ -327,10 +327,9 @@ void SideText::review_total(const Row& row) {
 }
 
 void review_other_dollars(const Table& table, SheetReading& reading) {
-  const std::vector<std::string> labels = column_labels(table.names);
   for (const auto& [column, unit] : table.other_dollars) {
-    if (column >= labels.size()) continue;
-    const std::string& label = labels[column];
+    if (column >= table.labels.size()) continue;
+    const std::string& label = table.labels[column];
     const std::string name = absl::StrCat(excerpt_of(label), ": ", unit);
     if (!reading.key_of_column(label).contains("usd") || reading.map.notes.contains(name)) continue;
     reading.ask_blocking(

@@ -111,6 +111,7 @@ Result<Table> table_of(std::vector<Row> rows, const Header& header) {
     }
     table.names.emplace_back(trimmed(cell));
   }
+  table.label_columns();
   table.titles.assign(std::make_move_iterator(rows.begin()), std::make_move_iterator(names));
   table.header.push_back(std::move(*names));
   rows.erase(rows.begin(), names + 1);
@@ -165,6 +166,7 @@ Result<void> make_rectangular(Table& table) {
                 "Remove any content far to the right of the table, or split the sheet.");
   }
   table.names.resize(width);
+  table.label_columns();
   for (Row& row : table.rows) row.cells.resize(width);
   return {};
 }
@@ -248,6 +250,21 @@ Result<Table> table_of_bytes(std::string_view bytes, std::string_view name) {
 }
 
 }  // namespace
+
+void Table::label_columns() {
+  constexpr std::size_t kLetters = 26;
+  labels.clear();
+  std::set<std::string> taken;
+  for (std::size_t at = 0; at < names.size(); ++at) {
+    std::string letters;
+    for (std::size_t rest = at + 1; rest > 0; rest = (rest - 1) / kLetters)
+      letters.insert(0, 1, static_cast<char>('A' + (rest - 1) % kLetters));
+    const std::string name = names[at].empty() ? "column " + letters : names[at];
+    std::string label = name;
+    for (int count = 2; !taken.insert(label).second; ++count) label = name + " (" + std::to_string(count) + ")";
+    labels.push_back(std::move(label));
+  }
+}
 
 Result<Table> read_table(std::string_view bytes, const TableSource& source) {
   if (auto fault = unsupported_file_error(bytes, source.name)) return std::unexpected(*std::move(fault));

@@ -28,16 +28,22 @@ struct Table {
   std::string sheet;                ///< workbooks only: name of the sheet that was read
   std::vector<std::string> sheets;  ///< workbooks only: names of all visible sheets
   std::vector<OtherSheet> other_sheets;
-  char separator = ',';               ///< text files only: the cell separator
-  std::string encoding;               ///< the guessed legacy encoding, such as "windows-1252"; usually empty
-  std::vector<Row> titles;            ///< the rows above the header
-  std::vector<Row> header;            ///< the header as the file has it: one row, or several if they were joined
-  std::vector<std::string> names;     ///< trimmed column headings; may be empty or repeated
+  char separator = ',';            ///< text files only: the cell separator
+  std::string encoding;            ///< the guessed legacy encoding, such as "windows-1252"; usually empty
+  std::vector<Row> titles;         ///< the rows above the header
+  std::vector<Row> header;         ///< the header as the file has it: one row, or several if they were joined
+  std::vector<std::string> names;  ///< trimmed column headings; may be empty or repeated
+  /// A unique label for each column, for use in a map. A second "Carats" becomes "Carats (2)", and a column without a
+  /// heading is labelled like "column D".
+  std::vector<std::string> labels;
   std::vector<Row> rows;              ///< the rows below the header; in a workbook, each has one cell for each heading
   std::vector<CellComment> comments;  ///< workbooks only
   std::map<std::size_t, std::string> other_dollars;  ///< as in Grid
   /// The cells that were completed from outside their row, by line number and column.
   std::map<std::pair<std::uint64_t, std::size_t>, ValueMark> completed;
+
+  /// Sets `labels` from `names`. Call it after every change of `names`.
+  void label_columns();
 };
 
 /// Options for reading a table.

@@ -108,11 +108,10 @@ void settle_flows(std::vector<std::string>& keys) {
 
 /// Returns the key of each column. If several columns have the same meaning, the first one gets it.
 std::vector<std::string> keys_of_columns(const Table& table, const RegisterMap& known) {
-  const std::vector<std::string> labels = column_labels(table.names);
-  std::vector<std::string> keys(labels.size());
-  std::vector<bool> settled(labels.size());
+  std::vector<std::string> keys(table.labels.size());
+  std::vector<bool> settled(table.labels.size());
   const auto assign = [&](const auto& key_of) {
-    for (std::size_t at = 0; at < labels.size(); ++at) {
+    for (std::size_t at = 0; at < table.labels.size(); ++at) {
       std::string key = settled[at] ? std::string() : key_of(at);
       if (key.empty() || (is_value_key(key) && std::ranges::count(keys, key) > 0)) continue;
       keys[at] = std::move(key);
@@ -121,9 +120,10 @@ std::vector<std::string> keys_of_columns(const Table& table, const RegisterMap& 
   };
   const std::vector<std::string> valid = column_keys(kProductionEvent, kNewestRulesVersion);
   assign([&](std::size_t at) {
-    return std::ranges::count(valid, known.key_of(labels[at])) > 0 ? known.key_of(labels[at]) : "";
+    return std::ranges::count(valid, known.key_of(table.labels[at])) > 0 ? known.key_of(table.labels[at]) : "";
   });
-  for (std::size_t at = 0; at < labels.size(); ++at) settled[at] = settled[at] || known.is_dismissed(labels[at]);
+  for (std::size_t at = 0; at < table.labels.size(); ++at)
+    settled[at] = settled[at] || known.is_dismissed(table.labels[at]);
   assign([&](std::size_t at) { return key_of_heading(table.names[at]); });
   assign([&](std::size_t at) { return std::string(names_flows(table, at) ? "flow" : ""); });
   settle_flows(keys);
@@ -266,6 +266,7 @@ void add_flow_column(Table& table, const RegisterMap& known) {
       row.cells.emplace(row.cells.begin() + static_cast<std::ptrdiff_t>(column),
                         std::prev(sections.upper_bound(row.line))->second);
   table.names.emplace_back("Flow");
+  table.label_columns();
 }
 
 bool has_fixed_headings(const Table& table) {
@@ -274,21 +275,20 @@ bool has_fixed_headings(const Table& table) {
 }
 
 void add_fixed_answers(const Table& table, RegisterMap& answers) {
-  const std::vector<std::string> labels = column_labels(table.names);
   const std::vector<std::string> keys = keys_of_columns(table, answers);
   const bool has_value = std::ranges::count(keys, "usd") > 0;
   bool may_have_value = has_value;
-  for (std::size_t at = 0; at < labels.size(); ++at) {
-    if (keys[at] == "usd") answers.empty.emplace(labels[at], "none");
-    if ((!keys[at].empty() && keys[at] != "country") || answers.has_column(labels[at])) continue;
+  for (std::size_t at = 0; at < table.labels.size(); ++at) {
+    if (keys[at] == "usd") answers.empty.emplace(table.labels[at], "none");
+    if ((!keys[at].empty() && keys[at] != "country") || answers.has_column(table.labels[at])) continue;
     const ParticipantNames none;
     const ColumnCells cells(table.rows, at, none);
     if (!has_value && !cells.example().empty() && cells.may_be(*statistics_field("usd"))) {
       may_have_value = true;
       continue;
     }
-    answers.columns.emplace_back(labels[at], "");
-    answers.ignored.emplace(labels[at], kAnyText);
+    answers.columns.emplace_back(table.labels[at], "");
+    answers.ignored.emplace(table.labels[at], kAnyText);
   }
   if (!may_have_value) answers.defaults.emplace("usd", "0");
   if (std::ranges::count(keys, "flow") == 0) answers.defaults.emplace("flow", kProductionFlow);
@@ -319,7 +319,6 @@ Result<void> check_statistics_shape(const Table& table, const RegisterMap& known
 void map_statistics(const Table& table, const RegisterMap& known, const ReadingOptions& options,
                     SheetReading& reading) {
   const std::string& event = options.event;
-  const std::vector<std::string> labels = column_labels(table.names);
   std::vector<std::string> keys = keys_of_columns(table, known);
   const auto events = events_of(table, keys, known);
   std::string_view chosen = !event.empty() ? event : events.contains(kTradeEvent) ? kTradeEvent : kProductionEvent;
@@ -336,14 +335,14 @@ void map_statistics(const Table& table, const RegisterMap& known, const ReadingO
         std::move(choices));
     chosen = kProductionEvent;
   }
-  for (std::size_t at = 0; at < labels.size(); ++at) {
+  for (std::size_t at = 0; at < table.labels.size(); ++at) {
     if (keys[at] != "country") continue;
     const bool has_actor = std::ranges::count(keys, "actor") > 0;
     const bool is_open = events == std::set{kTradeEvent} && !has_actor && std::ranges::count(keys, "partner") == 0;
     keys[at] = is_open ? kUndecidedKey : has_actor ? "" : "actor";
     if (is_open)
       reading.ask_blocking(
-          "columns", labels[at], "reporter_or_partner", {},
+          "columns", table.labels[at], "reporter_or_partner", {},
           "Does this column name the trading partner (\"partner\") or the participant that reports (\"actor\")?",
           {"partner", "actor"});
   }

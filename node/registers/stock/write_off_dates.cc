@@ -86,12 +86,12 @@ std::string month_end_in_titles(const Table& table, const SheetReading& reading)
 }  // namespace
 
 void date_monthly_rows(Table& table, SheetReading& reading) {
-  const std::vector<std::string> labels = column_labels(table.names);
-  const std::size_t column = reading.map.find(labels, kWriteOffDateKey);
-  if (column == labels.size()) {
+  const std::size_t column = reading.map.find(table.labels, kWriteOffDateKey);
+  if (column == table.labels.size()) {
     const std::string day = month_end_in_titles(table, reading);
     if (day.empty() || reading.map.has_key(kUndecidedKey) || reading.map.has_column(kTitleMonthLabel)) return;
     table.names.emplace_back(kTitleMonthLabel);
+    table.label_columns();
     reading.map.columns.emplace_back(kTitleMonthLabel, kWriteOffDateKey);
     for (Row& row : table.rows) {
       row.cells.insert(row.cells.begin() + static_cast<std::ptrdiff_t>(std::min(column, row.cells.size())), day);
@@ -99,8 +99,9 @@ void date_monthly_rows(Table& table, SheetReading& reading) {
     }
     return;
   }
-  const std::size_t years = reading.map.find(labels, "year");
-  const bool is_under_month = !statistics_key_of(labels[column]).empty() || labels[column] == kTitleMonthLabel;
+  const std::size_t years = reading.map.find(table.labels, "year");
+  const bool is_under_month =
+      !statistics_key_of(table.labels[column]).empty() || table.labels[column] == kTitleMonthLabel;
   for (Row& row : table.rows) {
     const std::string day = month_end_in(cell_text(row, column), cell_text(row, years), is_under_month);
     if (day.empty()) continue;

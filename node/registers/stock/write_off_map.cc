@@ -144,15 +144,14 @@ Result<void> map_write_offs(const Table& table, const RegisterMap& known, SheetR
                 absl::StrCat("this sheet lists write-offs, which need rules version 5, but the network uses version ",
                              reading.rules_version, ", or its nodes are offline"),
                 "Import the file once `kimberlite status` shows version 5.");
-  const std::vector<std::string> labels = column_labels(table.names);
   std::vector<WriteOffHeading> headings = write_off_headings(table);
   std::vector<std::string> keys;
-  for (std::size_t at = 0; at < labels.size(); ++at) {
-    std::string& key = keys.emplace_back(known.key_of(labels[at]));
+  for (std::size_t at = 0; at < table.labels.size(); ++at) {
+    std::string& key = keys.emplace_back(known.key_of(table.labels[at]));
     if (key == kUndecidedKey || (is_value_key(key) && std::ranges::count(kWriteOffKeys, key) == 0) ||
-        (key == "carats" && names_polished_goods(labels[at])))
+        (key == "carats" && names_polished_goods(table.labels[at])))
       key.clear();
-    if (!key.empty() || known.is_dismissed(labels[at])) headings[at] = {};
+    if (!key.empty() || known.is_dismissed(table.labels[at])) headings[at] = {};
   }
   RegisterMap& map = reading.map = map_with_columns(known, kWriteOffEvent, table, keys);
   // A remembered date or weight would also apply to next month's sheet.
@@ -163,8 +162,8 @@ Result<void> map_write_offs(const Table& table, const RegisterMap& known, SheetR
     std::vector<std::string> candidates;
     for (const bool is_explicit : {true, false}) {
       if (map.has_key(key) || !candidates.empty()) break;
-      for (std::size_t at = 0; at < labels.size(); ++at)
-        if (headings[at].key == key && headings[at].is_explicit == is_explicit) candidates.push_back(labels[at]);
+      for (std::size_t at = 0; at < table.labels.size(); ++at)
+        if (headings[at].key == key && headings[at].is_explicit == is_explicit) candidates.push_back(table.labels[at]);
     }
     assign_write_off_key(std::string(key), candidates, reading);
   }
