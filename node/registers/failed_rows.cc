@@ -82,7 +82,7 @@ class FailedSheet {
       const bool is_read = at < columns_.size() && (is_value_key(columns_[at].key) || columns_[at].field != nullptr);
       std::string cell = is_read ? columns_.value_or_above(row, at) : cell_text(row, at);
       if (!has_failed) continue;
-      if (continues && (row.is_merged(at) || cell_text(row, at).empty()))
+      if (continues && (row.is_merged(at) || !is_filled(row, at)))
         cell.clear();
       else if (is_read && can_sum(columns_[at].field) &&
                (is_shared_with_above(index, at) || is_shared_with_above(index + 1, at)))

@@ -118,7 +118,7 @@ Result<void> check_is_about_diamonds(const Table& table, const SheetReading& rea
 void add_examples(const Table& table, SheetReading& reading) {
   for (const auto& [label, key] : reading.map.columns) {
     const std::size_t column = index_of(table.labels, label);
-    const auto row = std::ranges::find_if(table.rows, [&](const Row& one) { return !cell_text(one, column).empty(); });
+    const auto row = std::ranges::find_if(table.rows, [&](const Row& one) { return is_filled(one, column); });
     reading.examples.push_back(row == table.rows.end() ? "" : excerpt_of(cell_text(*row, column)));
   }
 }

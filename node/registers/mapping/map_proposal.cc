@@ -463,7 +463,7 @@ bool lists_own_production(const Table& table, const RegisterMap& map, const std:
   const std::size_t sources = map.find(table.labels, kSourcesKey);
   std::set<std::string> texts;
   for (const Row& row : table.rows)
-    if (!cell_text(row, number).empty() && cell_text(row, sources).size() <= 1) texts.insert(cell_text(row, origin));
+    if (is_filled(row, number) && cell_text(row, sources).size() <= 1) texts.insert(cell_text(row, origin));
   bool has_own = false;
   bool has_mixed = false;
   for (const std::string& text : texts) {

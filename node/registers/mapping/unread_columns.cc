@@ -68,7 +68,7 @@ class UnreadColumns {
     for (const Row& row : table.rows) {
       if (reading.kind == SheetKind::kEvents ? !has_amounts(cell_text(row, event)) : is_total_row(row)) continue;
       rows_.push_back(&row);
-      const bool continues = number < table_.labels.size() && (cell_text(row, number).empty() || row.is_merged(number));
+      const bool continues = number < table_.labels.size() && (!is_filled(row, number) || row.is_merged(number));
       records_ += continues || filled_cells(row) < 2 ? 0 : 1;
     }
   }

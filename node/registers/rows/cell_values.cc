@@ -1,5 +1,6 @@
 #include "node/registers/rows/cell_values.h"
 
+#include <absl/strings/ascii.h>
 #include <google/protobuf/message.h>
 
 #include <algorithm>
@@ -76,6 +77,21 @@ std::pair<std::size_t, std::string> find_number(std::string_view cell) {
   return {};
 }
 
+/// Returns true if event_from_json() gives the only entry of the list `name` its amounts, as it does in most rows.
+bool is_filled_by_parser(std::string_view name, const json::object& fields) {
+  return name == "hs" && fields.contains("carats") && fields.contains("usd");
+}
+
+/// Copies the event's totals into the only entry of its list `name`.
+void fill_bare_entry(v1::Event& event, std::string_view name) {
+  const auto content = open_event(event);
+  const auto* list = content ? field_named(*content->kind->type, name) : nullptr;
+  if (list == nullptr) return;
+  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
+  message->CopyFrom(*content->message);
+  if (fill_only_entry(*message, list->name())) event = make_event(*message);
+}
+
 }  // namespace
 
 std::string cell_text(const Row& row, std::size_t column) {
@@ -86,9 +102,15 @@ std::string cell_text(const Row& row, std::size_t column) {
   std::string text = without_formula_guards(cell);
   if (text.starts_with("=\"") && text.find('"', 2) == text.size() - 1) text = text.substr(2, text.size() - 3);
   // Write "134.525" as "134.5250", or a column that uses the point as a thousands separator would misread it.
-  const std::size_t point = text.find('.');
-  if (row.is_exact(column) && point != std::string::npos && text.size() - point - 1 == kThousand) text += '0';
+  const std::size_t point = row.is_exact(column) ? text.find('.') : std::string::npos;
+  if (point != std::string::npos && text.size() - point - 1 == kThousand) text += '0';
   return text;
+}
+
+bool is_filled(const Row& row, std::size_t column) {
+  if (column >= row.cells.size() || row.cells[column].empty()) return false;
+  // This runs several times for every cell, and most cells end with a digit or a letter.
+  return absl::ascii_isalnum(row.cells[column].back()) || !cell_text(row, column).empty();
 }
 
 std::string number_in_cell(std::string_view cell) {
@@ -174,17 +196,11 @@ std::string english_choice(const FieldDescriptor& field, const std::string& cell
 }
 
 void parse_line_event(ImportLine& line, const Notations& notations, FilledFieldSets& field_sets, bool of_sheet) {
-  const auto event = event_from_json(line.fields, notations);
+  auto event = event_from_json(line.fields, notations);
   if (!event) return reject_line(line, event.error());
-  line.event = std::make_shared<v1::Event>(*event);
-  if (const auto content = open_event(*event); content && of_sheet) {
-    const std::unique_ptr<google::protobuf::Message> message(content->message->New());
-    message->CopyFrom(*content->message);
-    for (const auto& [name, value] : line.fields)
-      if (const auto* list = is_bare_entry(value) ? field_named(*content->kind->type, name) : nullptr)
-        fill_only_entry(*message, list->name());
-    *line.event = make_event(*message);
-  }
+  line.event = std::make_shared<v1::Event>(*std::move(event));
+  for (const auto& [name, value] : line.fields)
+    if (of_sheet && is_bare_entry(value) && !is_filled_by_parser(name, line.fields)) fill_bare_entry(*line.event, name);
   field_sets.record_names(line);
 }
 

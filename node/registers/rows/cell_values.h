@@ -23,6 +23,9 @@ namespace kimberlite::registers {
 /// ("134.5250"), so that the point cannot be read as a thousands separator.
 std::string cell_text(const Row& row, std::size_t column);
 
+/// Returns true if cell_text() is not empty.
+bool is_filled(const Row& row, std::size_t column);
+
 /// Returns the certificate number in a cell, such as "BW-0000101" for "KPC No. bw 0000101", or an empty string.
 std::string number_in_cell(std::string_view cell);
 /// Returns the words that precede the certificate number in a cell, such as "KPC No.", or an empty string.

@@ -249,7 +249,8 @@ void CertificateRows::read_company(CompanyCell& cell, const std::string& destina
                           : companies_.resolve(event_, cell, destination, draft.line.fields, draft.marks);
   if (cell.details != CompanyDetails()) draft.foreign_party = std::move(cell.details);
   // Without a list of companies, a name matters only if the certificate must be recorded.
-  (fault && is_recorded && companies_.companies().empty() ? draft.printed : draft.line).keep_first(fault);
+  ImportLine& failed = fault && is_recorded && companies_.companies().empty() ? draft.printed : draft.line;
+  failed.keep_first(std::move(fault));
 }
 
 /// `above` has the certificate's earlier rows, and is empty for its first row.

@@ -29,7 +29,7 @@ class EventSheetReader : public RowReader {
     for (const Row& row : table.rows) {
       const EventKind* event = event_of(row);
       for (std::size_t at = 0; event != nullptr && at < keys_.size(); ++at)
-        if (!cell_text(row, at).empty()) used_columns_.emplace(event->name, at);
+        if (is_filled(row, at)) used_columns_.emplace(event->name, at);
     }
   }
 

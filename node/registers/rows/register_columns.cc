@@ -123,9 +123,11 @@ void RegisterColumns::learn_notation(std::size_t column) {
   const bool is_day = shape_of(*field) == Shape::kDate;
   if (field->message_type() == nullptr && !is_day && !can_sum(field)) return;
   FileNotationLearner learner;
+  std::string cell;
   for (const Row& row : table_.rows) {
+    // A cell that repeats the one above it, as dates and codes often do, shows nothing new.
     if (row.is_exact(column)) continue;
-    const std::string cell = cell_text(row, column);
+    if (const std::string above = std::exchange(cell, cell_text(row, column)); cell == above) continue;
     if (field->message_type() == nullptr)
       learner.add(*field, cell);
     else if (const auto list = value_of_cell(field, cell))
@@ -278,6 +280,9 @@ std::optional<ValueMark> RegisterColumns::mark_of(const Row& row, std::size_t co
 
 Result<std::int64_t> RegisterColumns::amount(const Row& row, std::size_t column) const {
   const FieldDescriptor& field = *columns_[column].field;
+  // Most cells need no translation and no rounding, and are then parsed only once.
+  if (shape_of(field) == Shape::kHundredths && reading_.map.values.empty())
+    if (auto plain = parse_typed_amount(cell_text(row, column), traits_[column].notation, unit_of(field))) return plain;
   const std::string cell = value(row, column);
   if (shape_of(field) == Shape::kHundredths) return parse_typed_amount(cell, traits_[column].notation, unit_of(field));
   TRY_ASSIGN(const auto digits, normalize_count(cell, traits_[column].notation));

@@ -70,10 +70,10 @@ RowKind kind_of_row(const Row& row, bool has_number, const RegisterColumns& colu
   for (std::size_t at = 0; at < columns.size(); ++at) {
     if (at == columns.number() || !is_value_key(columns[at].key)) continue;
     ++read;
-    full += cell_text(row, at).empty() ? 0 : 1;
+    full += is_filled(row, at) ? 1 : 0;
     if (columns[at].is_detail) continue;
     has_own_columns = true;
-    has_own_cells = has_own_cells || !cell_text(row, at).empty();
+    has_own_cells = has_own_cells || is_filled(row, at);
   }
   const std::string number = cell_text(row, columns.number());
   // A register of exports that is read as shipments also lists the certificates that have not left yet.
@@ -92,7 +92,7 @@ RowKind kind_of_row(const Row& row, bool has_number, const RegisterColumns& colu
 /// this.
 bool has_only_sums(const Row& row, const RegisterColumns& columns) {
   for (std::size_t at = 0; at < columns.size(); ++at)
-    if (!can_sum(columns[at].field) && is_value_key(columns[at].key) && !cell_text(row, at).empty()) return false;
+    if (!can_sum(columns[at].field) && is_value_key(columns[at].key) && is_filled(row, at)) return false;
   return true;
 }
 
@@ -102,7 +102,7 @@ bool has_own_details(const Row& row, const RegisterColumns& columns) {
   for (std::size_t at = 0; at < columns.size(); ++at) {
     const bool is_detail =
         is_value_key(columns[at].key) && !holds_goods(columns[at].field) && columns[at].key != kOriginKey;
-    if (is_detail && !row.is_merged(at) && !cell_text(row, at).empty()) return true;
+    if (is_detail && !row.is_merged(at) && is_filled(row, at)) return true;
   }
   return false;
 }
@@ -119,9 +119,8 @@ class RegisterReader : public RowReader {
     lines_.reserve(table.rows.size());
     // A missing date gets a default, so it is asked about in the first row too.
     for (std::size_t at = 0; at < columns_.size(); ++at) {
-      has_values_.push_back(is_date_field(columns_[at].field) && std::ranges::any_of(table.rows, [&](const Row& row) {
-                              return !cell_text(row, at).empty();
-                            }));
+      const auto has_value = [&](const Row& row) { return is_filled(row, at); };
+      has_values_.push_back(is_date_field(columns_[at].field) && std::ranges::any_of(table.rows, has_value));
       const bool is_waived = reading.is_despite(kEmptyDate) && (!has_values_[at] || columns_.has_failed_rows());
       if (defaults_to_today(event_, columns_[at].key) && !is_waived) needed_dates_.push_back(at);
     }
@@ -153,9 +152,8 @@ class RegisterReader : public RowReader {
       if (field == nullptr || ((!is_recordable || key == "exporter_trader") && is_printed_key(event_.name, key)))
         continue;
       if (is_shipment_key(event_.name, key) || std::ranges::count(needed_dates_, at) > 0) continue;
-      const bool is_empty = cell_text(row, at).empty();
-      has_values_[at] = has_values_[at] || !is_empty;
-      if (!is_empty || !has_values_[at]) continue;
+      if (is_filled(row, at)) has_values_[at] = true;
+      if (is_filled(row, at) || !has_values_[at]) continue;
       const v1::FieldOption& option = field_option(*field);
       const bool goes_unnoticed = option.default_() == v1::FieldOption::VALIDITY ||
                                   (option.optional() && (option.asked() || is_date_field(field)));
@@ -169,7 +167,7 @@ class RegisterReader : public RowReader {
 
   /// Returns true for goods that have not left or arrived yet, or whose import confirmation has not come back.
   [[nodiscard]] bool awaits_date(const Row& row) const {
-    if (date_column_ == columns_.size() || !cell_text(row, date_column_).empty()) return false;
+    if (date_column_ == columns_.size() || is_filled(row, date_column_)) return false;
     const std::string_view answer = answer_in(reading_.map.empty, columns_[date_column_].label);
     return answer == kSkip ||
            (event_.name == kPaperReceiptEvent && answer != "above" && !reading_.map.defaults.contains(kReceiptDateKey));
@@ -231,7 +229,7 @@ class RegisterReader : public RowReader {
     has_rows_ = true;
     // In a file of failed rows, the first row of each certificate has its error.
     const bool continues = (kind == RowKind::kContinued || (!number.empty() && number == last_number_)) &&
-                           cell_text(row, problem_column_).empty();
+                           !is_filled(row, problem_column_);
     const std::string entry = continues ? std::string() : number;
     // A spoilt form may be followed by a valid row with the same number, unless both rows share one cell.
     const bool follows_cancelled = above_ == Above::kCancelled && continues &&
@@ -314,6 +312,7 @@ class RegisterReader : public RowReader {
     sums_.add(row, true);
     ImportLine& line = draft_->line;
     reading_.joined[line.number].push_back(row.line);
+    if (line.last == line.number) unmatched_weight_ = weight_in(draft_->first_row);
     // The shares of sources may add up to the first one by chance, and a total would name no source.
     const std::int64_t weight =
         has_cell(draft_->first_row, kSourcesKey) && has_cell(row, kSourcesKey) ? 0 : weight_in(row);
@@ -331,7 +330,6 @@ class RegisterReader : public RowReader {
     for (std::size_t at = 0; at < columns_.size(); ++at)
       if (shared.empty() && can_sum(columns_[at].field) && row.is_merged(at)) shared = columns_[at].key;
     sums_.add(row, true);
-    unmatched_weight_ = weight_in(row);
     finish_certificate();
     draft_ = certificates_.begin(std::move(row));
     if (!shared.empty()) {

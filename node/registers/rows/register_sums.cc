@@ -19,7 +19,7 @@ RegisterSums::RegisterSums(const RegisterColumns& columns) : columns_(columns) {
 
 void RegisterSums::add(const Row& row, bool is_sent) {
   for (Sums& sums : sums_) {
-    if (!sums.readable || cell_text(row, sums.column).empty()) continue;
+    if (!sums.readable || !is_filled(row, sums.column)) continue;
     const auto read = columns_.amount(row, sums.column);
     sums.readable = read && checked_add(sums.all.written, *read);
     if (!sums.readable) continue;
@@ -33,7 +33,7 @@ void RegisterSums::add(const Row& row, bool is_sent) {
 bool RegisterSums::is_sum(const Row& row) const {
   bool any = false;
   for (const Sums& sums : sums_) {
-    if (!sums.readable || cell_text(row, sums.column).empty()) continue;
+    if (!sums.readable || !is_filled(row, sums.column)) continue;
     const auto read = columns_.amount(row, sums.column);
     if (!read || !sums.include(*read)) return false;
     any = true;

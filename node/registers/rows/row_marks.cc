@@ -82,7 +82,7 @@ bool is_cancelled_row(const Row& row, const RegisterColumns& columns, SheetReadi
     const std::string& label = columns[at].label;
     std::string cell = cell_text(row, at);
     // Under a heading such as "Issued?", a certificate without a mark may be the exception.
-    if (cell.empty() && is_word(Word::kValid, label) && !cell_text(row, columns.number()).empty()) cell = "(empty)";
+    if (cell.empty() && is_word(Word::kValid, label) && is_filled(row, columns.number())) cell = "(empty)";
     if (!cell.empty() && has_cancelled_status(row, label, cell, reading)) return true;
   }
   const std::string number = cell_text(row, columns.number());

@@ -37,7 +37,7 @@ bool continues_header(const Row& row, const Table& table) {
   const auto texts = heading_texts(row);
   if (texts.empty() || row.line != table.header.back().line + 1 || order_of_headings(row, table)) return false;
   const auto is_unit = [](const std::string& text) { return is_ledger_unit(text) || !other_unit_in(text).empty(); };
-  const bool is_under_amount = filled_cells(row) == 1 && cell_text(row, 0).empty();
+  const bool is_under_amount = filled_cells(row) == 1 && !is_filled(row, 0);
   if (texts.size() == 1) return is_under_amount && is_unit(*texts.begin());
   return std::ranges::any_of(texts, is_unit) || known_headings_in(row) > 0 || std::ranges::count(table.names, "") > 0 ||
          std::ranges::adjacent_find(table.names) != table.names.end();

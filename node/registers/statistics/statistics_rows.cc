@@ -107,7 +107,7 @@ class StatisticsReader : public RowReader {
       const auto& [label, key, field, is_detail] = columns_[at];
       if (!is_value_key(key) || can_sum(field)) continue;
       std::string cell = columns_.value_or_above(row, at);
-      if (cell_text(row, at).empty()) row.cells[at] = std::move(cell);
+      if (!is_filled(row, at)) row.cells[at] = std::move(cell);
     }
     return row;
   }

@@ -96,7 +96,7 @@ class WriteOffReader : public RowReader {
     for (std::size_t at = 0; at < cells.size(); ++at)
       if (at == columns_.find("cause"))
         cells[at].clear();
-      else if (cell_text(row, at).empty())
+      else if (!is_filled(row, at))
         cells[at] = columns_.value_or_above(row, at);
   }
 
@@ -138,7 +138,7 @@ class WriteOffReader : public RowReader {
     const std::size_t column = columns_.find(key);
     std::string cell = columns_.value_or_above(row, column);
     for (std::size_t at = column + 1; at < columns_.size(); ++at)
-      if (columns_[at].key == key && !cell_text(row, at).empty()) cell.append("\n").append(columns_.value(row, at));
+      if (columns_[at].key == key && is_filled(row, at)) cell.append("\n").append(columns_.value(row, at));
     if (const auto mark = columns_.mark_of(row, column)) marks.emplace(key, *mark);
     if (!cell.empty()) return cell == "-" ? std::string() : cell;
     if (column < columns_.size() && (key == "trader" || key == "kind" || key == kWriteOffDateKey))
