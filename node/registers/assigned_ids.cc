@@ -2,7 +2,6 @@
 
 #include <google/protobuf/message.h>
 
-#include <algorithm>
 #include <map>
 #include <memory>
 #include <string_view>

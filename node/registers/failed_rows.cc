@@ -1,7 +1,6 @@
 #include "node/registers/failed_rows.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 #include <utility>
 

@@ -1,7 +1,5 @@
 #include "node/registers/import_line.h"
 
-#include <utility>
-
 #include "node/registers/mapping/column_fields.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/text_normalization.h"

@@ -1,7 +1,6 @@
 #include "node/registers/mapping/column_cells.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "kimberlite/v1/options.pb.h"

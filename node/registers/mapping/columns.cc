@@ -9,7 +9,6 @@
 #include "kimberlite/v1/options.pb.h"
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/headings.h"
-#include "node/registers/mapping/register_map.h"
 #include "proto/messages/schema.h"
 #include "proto/rules_features.h"
 #include "proto/text/message_json.h"

@@ -3,11 +3,9 @@
 #include <absl/strings/str_replace.h>
 #include <absl/strings/str_split.h>
 
-#include <algorithm>
 #include <boost/json.hpp>
 #include <map>
 #include <optional>
-#include <string>
 
 #include "proto/base/assert.h"
 #include "proto/base/text_normalization.h"

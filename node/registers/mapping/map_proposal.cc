@@ -20,7 +20,6 @@
 #include "proto/base/formats.h"
 #include "proto/messages/schema.h"
 #include "proto/rules_features.h"
-#include "proto/text/csv_writer.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::registers {

@@ -13,7 +13,6 @@
 #include "node/registers/mapping/map_proposal.h"
 #include "node/registers/sheet/file_text.h"
 #include "proto/base/civil_time.h"
-#include "proto/base/decimal.h"
 #include "proto/base/json_object.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <memory>
 #include <utility>
-#include <vector>
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"

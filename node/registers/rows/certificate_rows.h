@@ -10,11 +10,11 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/registers/import_line.h"
 #include "node/registers/reading.h"
-#include "node/registers/reading_options.h"
 #include "node/registers/rows/company_cells.h"
 #include "node/registers/rows/part_columns.h"
 #include "node/registers/rows/printed_rows.h"
 #include "node/registers/rows/register_columns.h"
+#include "proto/text/countries.h"
 
 namespace kimberlite::registers {
 

@@ -8,7 +8,6 @@
 
 #include "proto/base/civil_time.h"
 #include "proto/base/digits.h"
-#include "proto/text/typed_value.h"
 
 namespace kimberlite::registers {
 

@@ -1,5 +1,5 @@
-// Parses what typed_value.h refuses, and a sheet may have once the user has answered a question: amounts with more than
-// two decimals, and dates with a two-digit year. Thread-safe: pure.
+// Parses amounts with more than two decimals, and dates with a two-digit year. The parsers in typed_value.h refuse
+// both, but a sheet may have them if the user says how to read them. Thread-safe: pure.
 #pragma once
 
 #include <cstdint>
@@ -32,7 +32,6 @@ inline constexpr std::string_view kDateOrders = "dmy";
 std::string short_date(std::string_view text, char order);
 /// Returns true if the text is a valid short date in some order.
 bool is_short_date(std::string_view text);
-
 /// Returns true if the text is a full or a short date in some order.
 bool may_be_date(std::string_view text);
 

@@ -15,7 +15,6 @@
 #include "proto/messages/schema.h"
 #include "proto/text/event_json.h"
 #include "proto/text/message_json.h"
-#include "proto/text/typed_value.h"
 
 namespace kimberlite::registers {
 namespace {

@@ -7,7 +7,6 @@
 #include <set>
 
 #include "node/registers/mapping/column_fields.h"
-#include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/sheet/row_content.h"

@@ -4,7 +4,6 @@
 #include <optional>
 #include <utility>
 
-#include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "node/registers/export/ledger_download.h"
 #include "node/registers/mapping/column_fields.h"
@@ -16,7 +15,6 @@
 #include "node/registers/rows/row_readers.h"
 #include "node/registers/rows/same_certificate.h"
 #include "node/registers/sheet/row_content.h"
-#include "proto/base/decimal.h"
 #include "proto/base/digits.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"

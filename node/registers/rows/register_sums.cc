@@ -3,7 +3,6 @@
 #include <absl/strings/str_cat.h>
 
 #include <algorithm>
-#include <array>
 
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/rows/cell_values.h"

@@ -5,7 +5,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/registers/import_line.h"
-#include "proto/messages/schema.h"
+#include "proto/base/error.h"
 
 namespace kimberlite::registers {
 

@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "proto/base/digits.h"
 #include "proto/text/typed_value.h"

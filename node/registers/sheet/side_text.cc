@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "node/registers/mapping/column_fields.h"
-#include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/mapping/map_proposal.h"
 #include "node/registers/reading_options.h"

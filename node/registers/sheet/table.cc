@@ -7,7 +7,6 @@
 #include <optional>
 #include <set>
 #include <tuple>
-#include <utility>
 
 #include "node/registers/mapping/columns.h"
 #include "node/registers/sheet/csv.h"

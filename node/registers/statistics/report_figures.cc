@@ -6,7 +6,6 @@
 
 #include "kimberlite/v1/reports.pb.h"
 #include "node/registers/rows/register_sums.h"
-#include "proto/base/decimal.h"
 
 namespace kimberlite::registers {
 namespace {

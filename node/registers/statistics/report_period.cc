@@ -4,8 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <string>
-#include <vector>
 
 #include "node/registers/mapping/headings.h"
 #include "proto/base/digits.h"

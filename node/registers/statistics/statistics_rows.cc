@@ -10,7 +10,6 @@
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/reports.pb.h"
 #include "node/registers/mapping/column_fields.h"
-#include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/rows/row_marks.h"

@@ -9,7 +9,6 @@
 #include <string_view>
 #include <vector>
 
-#include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/rows/cell_values.h"
 #include "node/registers/statistics/report_period.h"

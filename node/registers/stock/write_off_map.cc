@@ -3,12 +3,10 @@
 #include <absl/strings/str_cat.h>
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
 #include <span>
 #include <utility>
 
-#include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/mapping/map_proposal.h"

@@ -5,7 +5,6 @@
 #include <array>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/mapping/register_map.h"

@@ -8,7 +8,6 @@
 
 #include "kimberlite/v1/stock.pb.h"
 #include "node/registers/mapping/column_fields.h"
-#include "node/registers/mapping/columns.h"
 #include "node/registers/mapping/headings.h"
 #include "node/registers/mapping/register_map.h"
 #include "node/registers/rows/cell_values.h"

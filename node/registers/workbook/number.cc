@@ -8,7 +8,6 @@
 #include <array>
 #include <charconv>
 #include <cmath>
-#include <optional>
 
 #include "node/registers/workbook/dollar_sign.h"
 #include "proto/base/civil_time.h"

@@ -12,7 +12,6 @@
 #include "node/registers/workbook/grid.h"
 #include "node/registers/workbook/number.h"
 #include "node/registers/workbook/row_count.h"
-#include "proto/base/civil_time.h"
 #include "proto/text/typed_value.h"
 
 namespace kimberlite::registers {
