@@ -137,6 +137,7 @@ CertificateRows::Draft CertificateRows::read(Row& row, const Draft* first) {
   Draft draft;
   ImportLine& line = draft.line;
   line.number = line.last = row.line;
+  line.fields.reserve(inputs_.size() + 1);
   line.fields["action"] = reading_.map.event;
   line.fault = row_fault(row, columns_);
   const bool has_above = first != nullptr && first->line.event;

@@ -1,5 +1,6 @@
 #include "node/registers/rows/origin_cells.h"
 
+#include <absl/strings/ascii.h>
 #include <algorithm>
 #include <array>
 #include <ranges>
@@ -52,6 +53,7 @@ std::vector<std::string_view> origin_parts(std::string_view cell) {
   std::vector<std::string_view> parts;
   std::size_t begin = 0;
   for (std::size_t at = 0; at < cell.size(); at = std::max(at + 1, begin)) {
+    if (absl::ascii_isalnum(cell[at])) continue;
     const auto is_here = [&](std::string_view sign) { return cell.substr(at).starts_with(sign); };
     const auto* const sign = std::ranges::find_if(kOriginSeparators, is_here);
     if (sign == kOriginSeparators.end()) continue;
