@@ -345,6 +345,9 @@ void review_other_sheets(const Table& table, bool is_chosen, const RegisterMap& 
   for (const auto& [name, has_table] : table.other_sheets)
     if (has_table) tables.push_back(name);
   if (!is_chosen && tables.size() > 1) {
+    // Write-offs are a choice too, although they alone never raise the question beside one register.
+    for (const std::string& name : table.sheets)
+      if (contains_word(Word::kWriteOff, name) && std::ranges::count(tables, name) == 0) tables.push_back(name);
     reading.ask_blocking(kSheetOption, "", "several_sheets", {},
                          "Several sheets contain tables. Which sheet do you want to import?", std::move(tables));
     return;

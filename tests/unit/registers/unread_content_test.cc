@@ -289,6 +289,16 @@ TEST(SecondTable, IsReadByItsOwnHeadings) {
   EXPECT_EQ(office.read(first + headings + "\n" + kSecondRow), kFirstEvent + "- 4 heading\n- 5 section\n");
 }
 
+TEST(OtherSheets, OfWriteOffsAreAmongTheChoices) {
+  const std::string write_offs = "#Write-offs\nDate,Reason,Rough carats\n2026-12-01,Polished,10\n";
+  Office office;
+  office.read(workbook_of("#Imports\n" + kTable + "#Exports\n" + kTable + write_offs));
+  const std::vector<Question>& questions = office.file().reading.value().questions;
+  ASSERT_FALSE(questions.empty());
+  EXPECT_THAT(questions.front().choices, testing::ElementsAre("Imports", "Exports", "Write-offs"));
+  EXPECT_EQ(office.read(workbook_of("#Exports\n" + kTable + write_offs)), kEvents);
+}
+
 TEST(OtherSheets, AreChosenOrDismissed) {
   const std::string events = "event,number\ncert.arrive,BW-0000001\n";
   EXPECT_THAT(Office().read(workbook_of("#January\n" + events + "#February\n" + events)), HasSubstr("several_sheets"));
