@@ -41,8 +41,7 @@ std::string id_of(const v1::Event& event) {
 
 v1::Event with_id(const v1::Event& event, const std::string& id) {
   const auto content = open_event(event);
-  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
-  message->CopyFrom(*content->message);
+  const auto message = content->copy();
   message->GetReflection()->SetString(message.get(), optional_id(*content), id);
   return make_event(*message);
 }
@@ -79,8 +78,7 @@ Digest event_identity(const std::string& party, const v1::Event& event) {
 v1::Event without_prices(const v1::Event& event) {
   const auto content = open_event(event);
   if (!content) return event;
-  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
-  message->CopyFrom(*content->message);
+  const auto message = content->copy();
   clear_prices(*content->kind, *message);
   return make_event(*message);
 }

@@ -86,8 +86,7 @@ void fill_bare_entry(v1::Event& event, std::string_view name) {
   const auto content = open_event(event);
   const auto* list = content ? field_named(*content->kind->type, name) : nullptr;
   if (list == nullptr) return;
-  const std::unique_ptr<google::protobuf::Message> message(content->message->New());
-  message->CopyFrom(*content->message);
+  const auto message = content->copy();
   if (fill_only_entry(*message, list->name())) event = make_event(*message);
 }
 

@@ -168,8 +168,7 @@ void join_rows(ImportLine& first, ImportLine next, bool is_split, FilledFieldSet
   }
   const auto content = open_event(*first.event);
   const auto more = open_event(*next.event);
-  const std::unique_ptr<Message> joined(content->message->New());
-  joined->CopyFrom(*content->message);
+  const auto joined = content->copy();
   if (auto merged = RowJoiner(*joined, *more->message, is_split).run(); !merged) {
     Error& fault = merged.error();
     fault.message = fault.message.prefixed(lines_of(first, next) + " belong to one certificate, but the second ");
