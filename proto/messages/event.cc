@@ -104,7 +104,7 @@ Result<EventContent> unpack(const google::protobuf::Any& packed) {
 
 std::unique_ptr<Message> EventContent::copy() const {
   std::unique_ptr<Message> copied(message->New());
-  copied->CopyFrom(*message);
+  copied->MergeFrom(*message);
   return copied;
 }
 
@@ -121,7 +121,7 @@ v1::Event make_event(const Message& content) {
   KIMBERLITE_ASSERT(event_kind_of(*content.GetDescriptor()) != nullptr, "the message is an event");
   v1::Event event;
   if (const FieldDescriptor* field = field_for_type(content.GetDescriptor())) {
-    event.GetReflection()->MutableMessage(&event, field)->CopyFrom(content);
+    event.GetReflection()->MutableMessage(&event, field)->MergeFrom(content);
     return event;
   }
   event.mutable_other()->set_type_url(std::string(kTypePrefix) + content.GetDescriptor()->full_name());

@@ -22,7 +22,7 @@ constexpr std::string_view kTraderWord = " trader ";
 
 /// Returns the object without its metadata keys, and with trader names converted to pseudonyms.
 boost::json::object fields_of_line(const boost::json::object& object) {
-  boost::json::object fields;
+  boost::json::object fields(object.size());
   for (const auto& [key, value] : object) {
     if (std::ranges::find(kMetadataKeys, std::string_view(key)) != kMetadataKeys.end()) continue;
     if ((key == "exporter_name" || key == "importer_name") && value.is_string()) {

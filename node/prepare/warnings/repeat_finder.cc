@@ -132,7 +132,8 @@ std::optional<TablePage> read_table_page(const TableLookup& tables, const std::s
   const auto response = tables ? tables(height == 0 ? query : absl::StrCat(query, "&wait_for=", height)) : std::nullopt;
   if (!response) return std::nullopt;
   boost::system::error_code error;
-  boost::json::value parsed = boost::json::parse(response->json, error);
+  boost::json::value parsed =
+      boost::json::parse(response->json, error, boost::json::make_shared_resource<boost::json::monotonic_resource>());
   boost::json::object* body = parsed.if_object();
   if (body == nullptr || !(*body)["rows"].is_array() || std::cmp_less(figure_in(*body, "height"), height))
     return std::nullopt;
