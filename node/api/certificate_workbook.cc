@@ -26,7 +26,7 @@ namespace {
 
 using registers::CellType;
 
-/// The number of certificates that are read at once, and the time limit for that.
+/// The number of certificates that are read at once, and the limit of processor time for that.
 constexpr std::size_t kWorkbookBatchRows = 500;
 constexpr std::chrono::seconds kWorkbookBatchTimeout{10};
 

@@ -30,7 +30,7 @@
 namespace kimberlite::tables {
 namespace {
 
-/// The time limit for one page, or for one chunk of a streamed result. A sanitizer slows SQLite down so much that
+/// The processor time for one page, or for one chunk of a streamed result. A sanitizer slows SQLite down so much that
 /// ordinary queries would exceed the usual limit.
 #if defined(ABSL_HAVE_ADDRESS_SANITIZER) || defined(ABSL_HAVE_THREAD_SANITIZER)
 constexpr std::chrono::seconds kQueryTimeout{300};

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "node/ledger/lookups/closed_areas.h"
+#include "proto/base/processor_time.h"
 #include "proto/base/text_normalization.h"
 
 namespace kimberlite::tables {
@@ -308,7 +309,11 @@ void Database::cancel_when(std::function<bool()> should_cancel) {
 }
 
 void Database::cancel_after(std::chrono::milliseconds time) {
-  cancel_when([end = std::chrono::steady_clock::now() + time] { return std::chrono::steady_clock::now() > end; });
+  cancel_when([time, began = std::chrono::steady_clock::now(), used = thread_processor_time()] {
+    // Reading the processor time costs a system call, so the cheaper clock decides as long as it can.
+    const auto elapsed = std::chrono::steady_clock::now() - began;
+    return elapsed > time && (elapsed > time + kQueryWaitingTimeMax || thread_processor_time() - used > time);
+  });
 }
 
 Result<void> Database::run(const std::string& statements) {

@@ -24,6 +24,9 @@ namespace kimberlite::tables {
 inline constexpr std::size_t kCachedStatementsMax = 32;
 inline constexpr std::size_t kCachedStatementBytesMax = 4UL * 1024 * 1024;
 
+/// How long a query may spend waiting for a processor or the disk, beyond its limit of processor time.
+inline constexpr std::chrono::seconds kQueryWaitingTimeMax{50};
+
 /// The work that a connection saves for later queries. It is valid for one version of the schema.
 struct SchemaCache;
 
@@ -92,7 +95,9 @@ class Database {
   /// Makes running statements fail with OVERLOADED whenever `should_cancel` returns true. Replaces the previous
   /// callback.
   void cancel_when(std::function<bool()> should_cancel);
-  /// Makes running statements fail with OVERLOADED once `time` has passed, counted from this call.
+  /// Makes running statements fail with OVERLOADED once the calling thread has used `time` of the processor, counted
+  /// from this call, so that a busy machine does not make a cheap query fail. They also fail when `time` and
+  /// kQueryWaitingTimeMax have passed. Call this again before another thread uses the connection.
   void cancel_after(std::chrono::milliseconds time);
 
   /// Runs statements that have no parameters and are separated by semicolons.

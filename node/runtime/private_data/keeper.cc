@@ -5,7 +5,6 @@
 #include <sys/stat.h>
 
 #include <algorithm>
-#include <ctime>
 #include <utility>
 #include <vector>
 
@@ -21,6 +20,7 @@
 #include "node/runtime/private_data/ledger_position.h"
 #include "node/runtime/private_data/new_records.h"
 #include "proto/base/encoding.h"
+#include "proto/base/processor_time.h"
 #include "proto/confidential/keyring.h"
 
 namespace kimberlite::runtime::private_data {
@@ -34,12 +34,6 @@ constexpr std::chrono::seconds kErasureRetryInterval{30};
 /// Attachments make the notes file too large to read after each change. Above this size, it is read only when it has
 /// been replaced or has caused an error, and after kRereadInterval.
 constexpr off_t kLargeNotesBytes = 64L * 1024 * 1024;
-
-std::chrono::nanoseconds thread_processor_time() {
-  timespec time{};
-  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
-  return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
-}
 
 bool is_file_present(const std::filesystem::path& file) {
   std::error_code status;

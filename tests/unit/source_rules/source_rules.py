@@ -176,7 +176,7 @@ PURE_FORBIDDEN_HEADERS = {
 }
 PURE_FORBIDDEN_WORDS = re.compile(
     r"\b(system_clock|steady_clock|high_resolution_clock|clock_gettime|gettimeofday|random_device|mt19937(?:_64)?|"
-    r"unordered_(?:multi)?(?:map|set)|rand|getenv|wall_clock_now)\b"
+    r"unordered_(?:multi)?(?:map|set)|rand|getenv|wall_clock_now|thread_processor_time)\b"
 )
 NO_FLOAT_MODULES = {"proto", "consensus", "storage", "node/ledger", "node/facts", "node/custody"}
 FLOAT_WORDS = re.compile(r"\b(double|float)\b")

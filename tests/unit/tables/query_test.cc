@@ -5,9 +5,11 @@
 #include <gtest/gtest.h>
 
 #include <boost/json.hpp>
+#include <chrono>
 #include <fstream>
 #include <iterator>
 #include <string>
+#include <thread>
 
 #include "node/tables/csv.h"
 #include "node/tables/rows.h"
@@ -218,6 +220,16 @@ TEST_F(QueryTest, CancelsAnEndlessQuery) {
   database_->cancel_after(std::chrono::milliseconds(1));
   auto statement = database_->prepare("SELECT * FROM endless");
   EXPECT_EQ(test::error_of(statement->step()).reason, Reason::OVERLOADED);
+}
+
+TEST_F(QueryTest, WaitingDoesNotUseUpAQuerysTime) {
+  constexpr std::chrono::milliseconds kLimit{500};
+  auto statement = database_->prepare(
+      "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 5000) SELECT max(i) FROM n");
+  database_->cancel_after(kLimit);
+  std::this_thread::sleep_for(kLimit + std::chrono::milliseconds(50));
+  ASSERT_TRUE(statement->step());
+  EXPECT_EQ(statement->number(0), 5000);
 }
 
 // Otherwise a client would get the misleading error that its table does not exist.
