@@ -145,6 +145,8 @@ void print_summary(const registers::SheetReading& reading, std::ostream& out) {
   print_joined(reading, out);
   print_left_out(reading, out);
   print_ignored(reading, out);
+  if (reading.kind == SheetKind::kWriteOffs && reading.map.supplies("cause"))
+    out << "The remarks go on the ledger permanently, and other governments can read them.\n";
 }
 
 void print_questions(const registers::SheetReading& reading, const std::filesystem::path& file, std::ostream& out) {

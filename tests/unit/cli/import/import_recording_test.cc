@@ -456,6 +456,19 @@ TEST(RegisterSummary, CountsTheColumnsThatADownloadAdds) {
   EXPECT_THAT(text.str(), ::testing::HasSubstr("Ignored columns: \"Clerk\", 2 marked \"(ledger)\""));
 }
 
+TEST(RegisterSummary, SaysThatTheRemarksOfWriteOffsArePublic) {
+  const auto summary_with = [](const std::string& key) {
+    registers::SheetReading reading;
+    reading.kind = registers::SheetKind::kWriteOffs;
+    reading.map.columns = {{"Notes", key}};
+    std::ostringstream text;
+    print_summary(reading, text);
+    return text.str();
+  };
+  EXPECT_THAT(summary_with("cause"), ::testing::HasSubstr("other governments can read them"));
+  EXPECT_THAT(summary_with(""), ::testing::Not(::testing::HasSubstr("other governments")));
+}
+
 TEST_F(ImportOfRecordings, NeverSkipsAChangedLineAsKnown) {
   const std::string record = record_line("AO-0000001", R"(,"unknown_origin":true)");
   const std::string receipt = line_of("receipt.confirm", "AO-0000001", R"(,"carats":"10.00","cause":"no trader")");
