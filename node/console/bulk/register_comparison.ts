@@ -88,8 +88,21 @@ export function countsCard({rows, reading, vocabulary}: CheckedRegister): HTMLEl
   return h('section', {class: 'card comparison'}, h('dl', {class: 'stats'}, figures), list);
 }
 
+/// Returns what tells a write-off's row from the entry that it resembles, apart from the columns of entryColumns().
+function furtherDetails(row: Row, isInFile: boolean, {reading, vocabulary}: CheckedRegister): Child {
+  if (!isWriteOff(row) || !row.plan?.class) return null;
+  const differences = differencesOf(row, reading, vocabulary.countries);
+  if (differences.length === 0) return isInFile ? translate('register_other_reference') : null;
+  const details = differences.filter(({field}) => !['trader', 'write_off_date', 'carats'].includes(field));
+  return details.length === 0 ?
+      null :
+      details.map(
+          ({column, row: stated, recorded}) =>
+              h('div', {}, h('bdi', {}, column), ': ', h('bdi', {}, isInFile ? stated : recorded)));
+}
+
 /// Renders one box that asks about `rows`, with each row above the entry that it resembles.
-function editsBox(ledger: Ledger, rows: Row[], vocabulary: Vocabulary, answer: AnswerEdits): HTMLElement {
+function editsBox(ledger: Ledger, rows: Row[], register: CheckedRegister, answer: AnswerEdits): HTMLElement {
   const sides = rows.flatMap((row) => {
     const {row: stated, resembles} = row.source.match as Record<'row'|'resembles', RegisterEntry>;
     return [{...stated, row, isInFile: true}, {...resembles, row, isInFile: false}];
@@ -105,11 +118,13 @@ function editsBox(ledger: Ledger, rows: Row[], vocabulary: Vocabulary, answer: A
       h('b', {}, isInFile ? translate('register_in_file_line', {line}) : translate('register_on_ledger'));
   const subject = (side: Side) => side.isInFile ? String(side.row.event['number'] ?? '') : subjectLink(side);
   const ownAnswer = (side: Side) => side.isInFile ? different([side.row]) : same(side);
+  const details = ({row, isInFile}: Side) => furtherDetails(row, isInFile, register);
   const isSingle = rows.length === 1;
   const columns: Column<Side>[] = [
     {label: translate('register_source'), cell: place, isUnlabelled: true},
     {label: subjectLabel(entry), cell: subject},
-    ...entryColumns(sides, vocabulary),
+    ...entryColumns(sides, register.vocabulary),
+    ...sides.some(details) ? [{label: translate('register_differs'), cell: details}] : [],
     ...isSingle ? [] : [{label: translate('register_your_answer'), cell: ownAnswer, isUnlabelled: true}],
   ];
   const forAll = isSingle ? undefined : translate('register_different_all', {count: count(rows.length)});
@@ -125,10 +140,11 @@ function editsBox(ledger: Ledger, rows: Row[], vocabulary: Vocabulary, answer: A
 }
 
 /// Asks about each possible edit, and lists the answered ones that are not signed yet.
-export function editQuestions(ledger: Ledger, {rows, vocabulary}: CheckedRegister, answer: AnswerEdits): Child {
+export function editQuestions(ledger: Ledger, register: CheckedRegister, answer: AnswerEdits): Child {
+  const {rows} = register;
   const asked = byLine(rows.filter(isPossibleEdit));
   const answered = rows.filter((row) => row.source.isDifferent && isUnsigned(row) && !row.onLedger);
-  const box = (some: Row[]) => editsBox(ledger, some, vocabulary, answer);
+  const box = (some: Row[]) => editsBox(ledger, some, register, answer);
   const forget =
       h('button', {type: 'button', class: 'link', click: () => answer(answered, false)}, translate('register_forget'));
   return [

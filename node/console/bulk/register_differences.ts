@@ -1,5 +1,6 @@
 // Puts into words why a row cannot be signed, and how it differs from its certificate.
 import {hundredths} from '../proof/wire';
+import {choiceLabel} from '../records/labels';
 import {amount, capitalized, day, translate} from '../words/words';
 
 import {nameOf} from './register_questions';
@@ -15,6 +16,7 @@ export function headingOf({table}: Reading, key: string): string {
 function valueText(key: string, text: string, countries: Map<string, string>): string {
   if (text === '') return translate('choice_none');
   if (key.endsWith('_date')) return day(text);
+  if (key === 'kind') return choiceLabel(text);
   if (/(carats|usd)$/.test(key) && /^\d+\.\d\d$/.test(text)) return amount(Number(hundredths(text)));
   if (!['origin', 'origins', 'exporter', 'importer'].includes(key)) return text;
   const words = new Map([['unknown', translate('origin_unknown')], ['mixed', translate('paper_mixed')]]);
@@ -24,6 +26,7 @@ function valueText(key: string, text: string, countries: Map<string, string>): s
 /// Returns each column in which the row contradicts the ledger, with both values. `countries` has names by code.
 export function differencesOf({plan}: Row, reading: Reading, countries: Map<string, string>) {
   return (plan?.differences ?? []).map(({field, row, ledger}) => ({
+                                         field,
                                          column: headingOf(reading, field),
                                          row: valueText(field, row, countries),
                                          recorded: valueText(field, ledger, countries)

@@ -47,7 +47,7 @@ export function twoEventText(
 }
 
 /// A node of release 0.5.0 reports only the differences.
-export const isChanged = ({plan}: Row) => plan?.class === 'changed' || Boolean(plan?.differences);
+export const isChanged = ({plan}: Row) => plan?.class ? plan.class === 'changed' : Boolean(plan?.differences);
 export const isPossibleEdit = ({plan}: Row) => plan?.why === 'possible_edit';
 export const isLate = ({plan}: Row) => plan?.late === true;
 

@@ -65,16 +65,24 @@ RowPlan plan_for_changed(const EarlierEvent& earlier, Error refusal) {
   return plan;
 }
 
-RowPlan plan_for_possible_edit(const LedgerView& ledger, const Entry& entry) {
+/// Two write-offs can look alike in all that describe() shows, so the plan says how they differ.
+RowPlan plan_for_possible_edit(const LedgerView& ledger, const ListedEvent& row, const Entry& entry) {
   const auto record = entry.action == kWriteOffAction ? current_write_off(ledger.visible, entry.id) : std::nullopt;
   const std::string remedy = record ? advice_to_undo(*record, ledger.now) + ", and import the file again"
                                     : advice_to_remove(ledger.visible, entry.id);
+  std::string cause = absl::StrCat("the row may be an edit of your entry ", describe(entry), ", which the file lacks");
+  Comparison comparison;
+  if (record) {
+    comparison = compare_write_off_row(ledger.visible, row.party, row.event, *record);
+    absl::StrAppend(&cause, "; they differ in ",
+                    comparison.differences.empty() ? "their reference" : comparison.describe());
+  }
   return {Step::kReject,
-          {Reason::EXISTS_ALREADY, "",
-           absl::StrCat("the row may be an edit of your entry ", describe(entry), ", which the file lacks"),
+          {Reason::EXISTS_ALREADY, "", std::move(cause),
            absl::StrCat("If they are the same goods, restore the row. If the ledger is wrong, ", remedy, ".")},
           kPossibleEdit,
-          {{"id", entry.id}}};
+          {{"id", entry.id}},
+          std::move(comparison)};
 }
 
 /// Replaces the plan, but keeps what it says about the time before connecting.
@@ -116,7 +124,7 @@ RowPlan RowPlanner::plan(const LedgerView& ledger, const ListedEvent& row, const
 
   const bool signs = plan.row_class == RowClass::kNew && (plan.step == Step::kSend || plan.step == Step::kRecord);
   if (signs && stated.match.resembles && std::ranges::count(despite, kPossibleEdit) == 0)
-    replace_plan(plan, plan_for_possible_edit(ledger, *stated.match.resembles));
+    replace_plan(plan, plan_for_possible_edit(ledger, row, *stated.match.resembles));
   else if (signs)
     set_next_event(ledger, row, stated, plan);
   if (row.event.has_certificate_issue() && plan.row_class != RowClass::kUnchanged && plan.step != Step::kAttest)

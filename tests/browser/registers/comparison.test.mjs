@@ -196,6 +196,19 @@ test('many edited write-offs get one answer', async () => {
       (await sign('Sign 4 write-offs')).map(({carats}) => carats).sort(), ['21.50', '22.50', '23.50', '24.50']);
 });
 
+test('the question about a write-off shows how two that look alike differ', async () => {
+  const sheet = (reference, reason) =>
+      ['Ref,Company,Date,Reason,Rough carats,Origin', 'K-1,IN-TRADER-02,2007-03-20,Polished,3.17,Canada',
+       `${reference},IN-TRADER-02,2007-03-21,${reason},4.19,Canada`];
+  const shown = async () => (await cellsIn(browser, '.possible-edit tbody tr')).join();
+  await review(...sheet('K-2', 'Polished'));
+  await sign('Sign 2 write-offs');
+  await review(...sheet('K-2', 'Seized'));
+  assert.match(await shown(), /Reason: Seized.*Reason: Polished/is);
+  await review(...sheet('K-9', 'Polished'));
+  assert.match(await shown(), /Only the reference differs/);
+});
+
 test('the review says that the remarks of write-offs are public', async () => {
   const sheet = (note) =>
       ['Ref,Company,Date,Reason,Rough carats,Origin,Notes', `N-1,IN-TRADER-02,${today},Polished,7.13,Canada,${note}`];

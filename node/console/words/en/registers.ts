@@ -44,6 +44,7 @@ export const registerTexts = {
   register_edits: 'Are these {count} rows already on the ledger?',
   register_edit_text:
       'A new row that resembles an entry which the file lacks may be an edit of it. Such a row is left out until you answer.',
+  register_other_reference: 'Only the reference differs',
   register_source: 'Source',
   register_in_file: 'In the file',
   register_in_file_line: 'In the file, line {line}',
