@@ -146,7 +146,8 @@ void print_summary(const registers::SheetReading& reading, std::ostream& out) {
   print_left_out(reading, out);
   print_ignored(reading, out);
   if (reading.kind == SheetKind::kWriteOffs && reading.map.supplies("cause"))
-    out << "The remarks go on the ledger permanently, and other governments can read them.\n";
+    out << "The remarks of new rows go on the ledger permanently, and editing them later changes nothing there.\n"
+           "Other governments can read them, and on a public network anyone can. Leave out names and prices.\n";
 }
 
 void print_questions(const registers::SheetReading& reading, const std::filesystem::path& file, std::ostream& out) {

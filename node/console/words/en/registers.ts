@@ -218,7 +218,7 @@ export const registerTexts = {
   register_filtered: 'Matching rows: {shown} of {count}. The other rows will be signed too.',
   register_encrypted: 'The values in US dollars go on the ledger in encrypted form.',
   register_public_remarks:
-      'The remarks go on the ledger permanently, and other governments can read them. Leave out names and prices.',
+      'The remarks go on the ledger permanently. Other governments can read them, and on a public network anyone can. Leave out names and prices.',
   register_lines: 'Lines {lines}',
   register_foreign_party: 'Foreign company (stays at your office)',
   register_names: 'Names and addresses stay at your office',

@@ -465,8 +465,8 @@ TEST(RegisterSummary, SaysThatTheRemarksOfWriteOffsArePublic) {
     print_summary(reading, text);
     return text.str();
   };
-  EXPECT_THAT(summary_with("cause"), ::testing::HasSubstr("other governments can read them"));
-  EXPECT_THAT(summary_with(""), ::testing::Not(::testing::HasSubstr("other governments")));
+  EXPECT_THAT(summary_with("cause"), ::testing::HasSubstr("on a public network anyone can"));
+  EXPECT_THAT(summary_with(""), ::testing::Not(::testing::HasSubstr("remarks")));
 }
 
 TEST_F(ImportOfRecordings, NeverSkipsAChangedLineAsKnown) {
