@@ -171,11 +171,14 @@ bool has_identical_values(const EventContent& event, const json::object& typed,
   for (int index = 0; index < event.kind->type->field_count(); ++index) {
     const auto& field = *event.kind->type->field(index);
     if (field.name().contains("origin") || field.name() == "late_cause") continue;
-    const v1::FieldOption& option = field_option(field);
-    if (option.default_() != v1::FieldOption::AS_DECLARED && is_omitted(*event.message, field, typed)) continue;
-    const auto* kept = field_named(*certificate.GetDescriptor(), name_in_record(event.kind->name, json_name(field)));
-    const bool is_stated = !is_empty(*event.message, field) || can_state_none(field);
-    if (!is_stated || kept == nullptr || raw_value(*event.message, field) != raw_value(certificate, *kept))
+    const bool is_as_declared = is_omitted(*event.message, field, typed);
+    if (is_as_declared && field_option(field).default_() != v1::FieldOption::AS_DECLARED) continue;
+    const std::string name = json_name(field);
+    const auto* kept = field_named(*certificate.GetDescriptor(), name_in_record(event.kind->name, name));
+    const auto* source = is_as_declared ? field_named(*certificate.GetDescriptor(), name) : &field;
+    const bool is_stated = is_as_declared || !is_empty(*event.message, field) || can_state_none(field);
+    if (!is_stated || kept == nullptr || source == nullptr ||
+        raw_value(is_as_declared ? certificate : *event.message, *source) != raw_value(certificate, *kept))
       return false;
   }
   return true;
