@@ -13,13 +13,12 @@ namespace {
 constexpr std::pair<std::string_view, std::string_view> kHundredths[] = {{"centicarats", "ct"}, {"cents", "USD"}};
 
 boost::json::object object_of(const QueryResult& result, const std::vector<QueryResult::Cell>& row) {
-  boost::json::object object;
+  boost::json::object object(row.size());
   for (std::size_t column = 0; column < row.size(); ++column) {
     const QueryResult::Cell& cell = row[column];
     if (cell.is_null) continue;
-    const auto number = parse_whole_number<std::int64_t>(cell.text);
-    object[result.columns[column]] =
-        cell.is_number && number ? boost::json::value(*number) : boost::json::value(cell.text);
+    const auto number = cell.is_number ? parse_whole_number<std::int64_t>(cell.text) : std::nullopt;
+    object[result.columns[column]] = number ? boost::json::value(*number) : boost::json::value(cell.text);
   }
   return object;
 }
