@@ -1,5 +1,6 @@
 // A short-lived client connection that accepts any node key from the server. A node uses it when its own log is too old
 // to contain the current keys of its peers. The server is not authenticated, so the caller must verify every response.
+// It can also find out which node is at an address.
 #pragma once
 
 #include <atomic>
@@ -18,6 +19,10 @@ namespace kimberlite::net {
 
 /// Time limit for a whole exchange, from connecting to the last response.
 inline constexpr std::int64_t kOneShotTimeoutMs = 10'000;
+/// Time limit for key_at(), which needs only a handshake.
+inline constexpr std::int64_t kKeyAtTimeoutMs = 3'000;
+
+class RequestSession;
 
 class OneShotClient {
  public:
@@ -33,6 +38,9 @@ class OneShotClient {
   /// Errors: UNAVAILABLE and connection errors (WRONG_NETWORK; UNKNOWN_KEY if the other side refuses our key).
   Result<void> send_request(const std::string& address, const SecretKey& node_key, std::string request,
                             FrameHandler on_frame);
+  /// Returns the key that the node at `address` presents. It proves nothing, and that node counts a refused connection.
+  /// Blocks and fails like send_request().
+  Result<PublicKey> key_at(const std::string& address);
   /// Aborts the running send_request() and makes all later calls fail. May be called from any thread.
   void cancel() {
     cancelled_ = true;
@@ -40,6 +48,9 @@ class OneShotClient {
   }
 
  private:
+  Result<void> run(const std::string& address, const SecretKey& node_key, RequestSession& session,
+                   std::int64_t timeout_ms);
+
   Digest chain_id_;
   std::string software_;
   std::atomic<bool> cancelled_{};

@@ -39,11 +39,15 @@ inline constexpr std::size_t kHandshakesMax = 64;
 inline constexpr std::int64_t kHandshakeTimeoutMs = 10'000;
 inline constexpr std::int64_t kBackoffFirstMs = 50;
 inline constexpr std::int64_t kBackoffMaxMs = 5'000;
+/// How long the node with the greater key waits for its peer to connect, before it tries to connect itself.
+inline constexpr std::int64_t kGreaterKeyWaitMs = 2'000;
 /// Maximum number of distinct peer keys during the life of a process. Peer indices are never reused, so that a late
 /// response still reaches the right peer.
 inline constexpr std::size_t kPeersMax = 1'024;
 /// A peer whose clock differs from ours by more than this is logged.
 inline constexpr std::int64_t kClockOffsetMaxMs = 10'000;
+/// Peers learn our time from the Hello, so all connections are opened again if our wall clock is set by more than this.
+inline constexpr std::int64_t kClockStepMaxMs = kClockOffsetMaxMs / 2;
 
 /// Message priorities, highest first. The last two are for bulk data.
 enum class Priority : std::uint8_t { kVote, kProposal, kEnvelope, kCatchUp };
@@ -57,9 +61,9 @@ enum class Protocol : std::uint8_t {
 
 /// Which side of a pair opens the connection.
 enum class Initiator : std::uint8_t {
-  kSmallerKey,
-  kPeer,  ///< only the peer connects, because its published address is not yet verified
-  kSelf,  ///< we connect so that the peer learns of us; it may also connect if its key is smaller
+  kSmallerKey,  ///< the greater key connects too, after kGreaterKeyWaitMs, because a firewall may hide either node
+  kPeer,        ///< only the peer connects, because its published address is not yet verified
+  kSelf,        ///< we connect at once so that the peer learns of us; it may also connect
 };
 
 struct PeerAddress {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <boost/asio/ip/address.hpp>
 #include <boost/asio/post.hpp>
+#include <cstdlib>
 #include <utility>
 
 #include "node/net/backoff.h"
@@ -26,6 +27,12 @@ constexpr std::chrono::milliseconds kAcceptRetry{100};
 /// Number of DNS lookup threads. A lookup blocks its thread while the name server does not respond, and a participant
 /// can publish such a host name on purpose. With fewer such names than threads, other peers are not delayed.
 constexpr std::size_t kLookupsAtOnce = 16;
+constexpr std::chrono::seconds kClockWatchInterval{1};
+
+std::int64_t clock_base_ms() {
+  const auto steady = std::chrono::steady_clock::now().time_since_epoch();
+  return wall_clock_now().value - std::chrono::duration_cast<std::chrono::milliseconds>(steady).count();
+}
 
 Error transport_error(const std::string& message) {
   return Error{Reason::UNAVAILABLE, "", message};
@@ -45,7 +52,9 @@ Network::Network(NetworkOptions options, const PublicKey& self, NetworkHandlers 
       tls_(std::move(tls)),
       acceptor_(context_),
       lookups_(kLookupsAtOnce),
-      accept_retry_(context_) {}
+      accept_retry_(context_),
+      clock_watch_(context_),
+      clock_base_ms_(clock_base_ms()) {}
 
 Network::~Network() {
   if (thread_.joinable()) {
@@ -81,7 +90,21 @@ void Network::run() {
   thread_ = std::thread([this] {
     pthread_setname_np(pthread_self(), "kimberlite-net");
     accept();
+    watch_clock();
     context_.run();
+  });
+}
+
+void Network::watch_clock() {
+  if (const std::int64_t base_ms = clock_base_ms(); std::abs(base_ms - clock_base_ms_) > kClockStepMaxMs) {
+    clock_base_ms_ = base_ms;
+    for (std::size_t i = 0; i < count(); ++i)
+      if (const auto connection = peers_[i]->connection)
+        connection->close(transport_error("this node's clock was set, so it connects again"), Fault::kTransport);
+  }
+  clock_watch_.expires_after(kClockWatchInterval);
+  clock_watch_.async_wait([this](const error_code& cancelled) {
+    if (!cancelled) watch_clock();
   });
 }
 
@@ -141,7 +164,11 @@ void Network::apply_peer_list(const std::vector<std::optional<std::size_t>>& ind
     accepted_keys_.push_back(peer.key);
     index_by_key_.emplace(peer.key, index);
     const bool is_new = !std::exchange(peer.configured, true);
-    if (is_new || address_is_new) connect_to(index);
+    if (!is_new && !address_is_new) continue;
+    if (connects_first(peer))
+      connect_to(index);
+    else
+      connect_after(index, std::chrono::milliseconds(kGreaterKeyWaitMs));
   }
   for (std::size_t i = 0; i < kept.size(); ++i)
     if (!kept[i] && peers_[i]->configured) remove_peer(*peers_[i]);
@@ -270,14 +297,17 @@ std::chrono::milliseconds Network::back_off(const Peer& peer) const {
 
 // Outgoing connections.
 
-bool Network::should_connect(const Peer& peer) {
-  return peer.configured &&
-         (peer.initiator == Initiator::kSelf || (peer.initiator == Initiator::kSmallerKey && peer.our_key_is_smaller));
+bool Network::connects_first(const Peer& peer) {
+  return peer.initiator == Initiator::kSelf || (peer.initiator == Initiator::kSmallerKey && peer.our_key_is_smaller);
+}
+
+bool Network::may_connect(const Peer& peer) {
+  return peer.configured && (connects_first(peer) || (peer.initiator == Initiator::kSmallerKey && peer.address));
 }
 
 void Network::connect_to(std::size_t index) {
   Peer& peer = *peers_[index];
-  if (!should_connect(peer) || peer.connection || peer.outgoing) return;
+  if (!may_connect(peer) || peer.connection || peer.outgoing) return;
   if (!peer.address)
     return attempt_failed(index, transport_error("the ledger has no valid address (host:port) for the peer"));
   const std::string host = peer.address->host;
@@ -300,25 +330,34 @@ void Network::connect_to(std::size_t index) {
 
 void Network::connect_to_endpoints(std::size_t index, const Tcp::resolver::results_type& endpoints) {
   Peer& peer = *peers_[index];
-  if (!should_connect(peer) || peer.connection || peer.outgoing) return;
+  if (!may_connect(peer) || peer.connection || peer.outgoing) return;
   peer.outgoing = new_connection(Tcp::socket(context_), {peer.key});
   peer.outgoing->connect(endpoints);
 }
 
 void Network::connect_failed(std::size_t index, const Error& why) {
   Peer& peer = *peers_[index];
-  if (!should_connect(peer)) return;
-  // If our key is the greater one, we connect only because we are new to the network. Do not report the first failure
-  // in that case: a peer that already has our key may refuse the attempt and connect to us instead.
+  if (!may_connect(peer)) return;
+  if (!connects_first(peer)) {
+    // These attempts do not count as failures, which would make us refuse the peer for longer than it backs off.
+    attempt_failed(index, why);
+    return connect_after(index, std::chrono::milliseconds(kBackoffMaxMs));
+  }
+  // If our key is the greater one, we connect first only because we are new to the network. Do not report the first
+  // failure in that case: a peer that already has our key may refuse the attempt and connect to us instead.
   if (peer.our_key_is_smaller || peer.failures > 0) attempt_failed(index, why);
   schedule_reconnect(index);
 }
 
 void Network::schedule_reconnect(std::size_t index) {
-  Peer& peer = *peers_[index];
-  peer.retry.expires_after(back_off(peer));
-  ++peer.failures;
-  peer.retry.async_wait([this, index](const error_code& cancelled) {
+  connect_after(index, back_off(*peers_[index]));
+  ++peers_[index]->failures;
+}
+
+void Network::connect_after(std::size_t index, std::chrono::milliseconds delay) {
+  asio::steady_timer& retry = peers_[index]->retry;
+  retry.expires_after(delay);
+  retry.async_wait([this, index](const error_code& cancelled) {
     if (!cancelled) connect_to(index);
   });
 }
@@ -421,12 +460,14 @@ void Network::connection_lost(std::size_t index, const Error& why, Fault fault) 
   } else if (lasted) {
     peer.failures = 0;
   }
-  if (!peer.configured)
+  if (!peer.configured) {
     peer.failures = 0;
-  else if (should_connect(peer))
+  } else if (connects_first(peer)) {
     schedule_reconnect(index);
-  else if (!lasted || fault == Fault::kPeer)
-    ++peer.failures;
+  } else {
+    if (!lasted || fault == Fault::kPeer) ++peer.failures;
+    connect_after(index, std::chrono::milliseconds(kGreaterKeyWaitMs));
+  }
   handlers_.disconnected(index, why);
 }
 

@@ -1,8 +1,8 @@
 // The implementation of PeerNetwork: listens, connects, and keeps at most one connection per peer.
 //
 // Invariants:
-// - The node with the smaller key connects. The exception is a new node that does not vote yet: it connects to all
-//   peers, and they do not connect to it (see Initiator).
+// - The node with the smaller key connects first, and the other one if that has not worked. The exception is a new node
+//   that does not vote yet: it connects to all peers, and they do not connect to it (see Initiator).
 // - Only configured peers are accepted.
 // - A newer connection replaces the existing one after its Hello, unless it came too soon after the previous one. A
 //   connection opened by the greater key never replaces one opened by the smaller key.
@@ -66,7 +66,7 @@ class Network final : public PeerNetwork, private ConnectionOwner {
         : key(peer_key), our_key_is_smaller(smaller_key_is_ours), retry(context) {}
 
     const PublicKey key;
-    const bool our_key_is_smaller;  ///< by default the side with the smaller key connects
+    const bool our_key_is_smaller;  ///< by default the side with the smaller key connects first
     Initiator initiator{};
     PeerLink link;      // thread-safe; all other members belong to the network thread
     bool configured{};  ///< listed in the latest set_peers() call
@@ -113,13 +113,16 @@ class Network final : public PeerNetwork, private ConnectionOwner {
   void apply_peer_list(const std::vector<std::optional<std::size_t>>& indices, const std::vector<PeerAddress>& peers);
   void remove_peer(Peer& peer);
   [[nodiscard]] std::size_t count() const { return count_.load(std::memory_order_acquire); }
-  [[nodiscard]] static bool should_connect(const Peer& peer);
+  [[nodiscard]] static bool may_connect(const Peer& peer);
+  [[nodiscard]] static bool connects_first(const Peer& peer);
+  void connect_after(std::size_t index, std::chrono::milliseconds delay);
   void connect_to(std::size_t index);
   void connect_to_endpoints(std::size_t index, const Tcp::resolver::results_type& endpoints);
   void schedule_reconnect(std::size_t index);
   void connect_failed(std::size_t index, const Error& why);
   void connection_lost(std::size_t index, const Error& why, Fault fault);
   void attempt_failed(std::size_t index, const Error& why);
+  void watch_clock();
   void shut_down();
   [[nodiscard]] std::size_t index_of(const Connection& connection) const;
 
@@ -132,6 +135,8 @@ class Network final : public PeerNetwork, private ConnectionOwner {
   Tcp::acceptor acceptor_;
   boost::asio::thread_pool lookups_;
   boost::asio::steady_timer accept_retry_;
+  boost::asio::steady_timer clock_watch_;
+  std::int64_t clock_base_ms_;  ///< the wall clock minus the steady clock, as the peers know it
   // Append-only. Each entry is created before its index is published through `count_`.
   std::array<std::unique_ptr<Peer>, kPeersMax> peers_;
   std::atomic<std::size_t> count_{0};

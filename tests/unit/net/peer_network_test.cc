@@ -112,6 +112,20 @@ TEST_F(PeerNetworkTest, OnlyNewNodeOpensConnection) {
   EXPECT_EQ(none, boost::asio::error::would_block) << "no connection was attempted to this address";
 }
 
+// The smaller key's attempts fail, as they do if a firewall hides the other node.
+TEST_F(PeerNetworkTest, GreaterKeyConnectsIfItCannotBeReached) {
+  auto reachable = std::make_unique<TestNode>(initiator_, only_listener(1));
+  const std::uint16_t port = reachable->port();
+  TestNode hidden(listener_, {{&initiator_, port}});
+  ASSERT_TRUE(hidden.wait_connects(1) && reachable->wait_connects(1));
+  reachable.reset();
+  ASSERT_TRUE(hidden.wait_disconnects(2)) << "the lost connection, and then a failed attempt";
+  TestNode restarted(initiator_, only_listener(1), {.port = port});
+  ASSERT_TRUE(hidden.wait_connects(2) && restarted.wait_connects(1));
+  restarted.send(0, Priority::kVote, "through the firewall");
+  EXPECT_TRUE(hidden.wait_frames(1));
+}
+
 TEST_F(PeerNetworkTest, ResolvesPeerHostName) {
   TestNode listening(listener_, only_initiator());
   TestNode connecting(initiator_, {});

@@ -41,8 +41,9 @@ TestNode::TestNode(const SecretKey& key, const std::vector<Known>& peers, Setup 
   NetworkOptions options;
   options.listen = "127.0.0.1:" + std::to_string(setup.port);
   for (const Known& peer : peers) {
+    const bool only_accepts = peer.port == 1 && peer.key->public_key() < key.public_key();
     options.peers.push_back({"P" + std::to_string(options.peers.size()), peer.key->public_key(),
-                             "127.0.0.1:" + std::to_string(peer.port), peer.initiator});
+                             only_accepts ? "" : "127.0.0.1:" + std::to_string(peer.port), peer.initiator});
   }
   options.chain_id = setup.chain_id;
   options.software = setup.software;
