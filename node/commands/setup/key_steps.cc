@@ -16,6 +16,7 @@
 #include "node/commands/service_user.h"
 #include "node/runtime/backup/age.h"
 #include "node/runtime/backup/file_pieces.h"
+#include "node/runtime/daemon/key_ties.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/daemon/viewing_key_check.h"
 #include "proto/base/files.h"
@@ -29,7 +30,7 @@ namespace backup = runtime::backup;
 namespace fs = std::filesystem;
 
 constexpr const char* kRecipientsName = "backup-recipients.txt";
-constexpr const char* kStartAgain = "see \"Start again\" in manual/operations/setup.md.";
+constexpr const char* kStartAgain = "see \"Start again\" in manual/operations/recover.md.";
 constexpr const char* kIdentityName = "backup-identity.txt";
 
 /// Removes the name first, so that an interruption leaves no damaged key file.
@@ -102,7 +103,10 @@ Result<void> check_offered_key(const fs::path& offered, bool is_founder, const P
 
 void plan_new_key(Plan& plan) {
   const runtime::Configuration& node = plan.configuration;
-  plan.steps.push_back({"create a new node key in " + node.key_file.string(), [node] {
+  plan.steps.push_back({"create a new node key in " + node.key_file.string(), [node]() -> Result<void> {
+                          // The operator has declared that there is no backup, so nothing is missing from the folder.
+                          TRY(files_of_node(node).at(node.data_dir / "store",
+                                                     [&] { return runtime::adopt_data_folder(node.data_dir); }));
                           return files_of_node(node).write(node.key_file, format_key(SecretKey::generate()).view());
                         }});
   plan.creates_key = plan.needs_restart = true;

@@ -467,7 +467,7 @@ class RunningNode final : public Node {
       if (!state.warning.empty()) out.warnings.push_back(state.warning);
     }
     if (!disk_warning_.empty()) out.warnings.push_back(disk_warning_);
-    keeper_->set_status(out.core.progressing, out.core.votes);
+    keeper_->set_status(out.core.progressing, out.core.votes, out.core.is_key_refused);
     const auto kept = keeper_->report();
     out.warnings.insert(out.warnings.end(), kept.warnings.begin(), kept.warnings.end());
     out.private_data_lost = kept.losses;

@@ -11,6 +11,7 @@
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/voting_set.h"
 #include "node/runtime/core/voting_eligibility.h"
+#include "node/runtime/daemon/key_ties.h"
 #include "node/runtime/daemon/restored_key.h"
 #include "node/runtime/platform/log.h"
 #include "proto/base/civil_time.h"
@@ -140,7 +141,9 @@ Result<SecretKey> read_key_file(const std::filesystem::path& file) {
     return fail(Reason::BAD_CONFIGURATION, file.string(),
                 forbidden ? Explanation("the user that runs the node has no permission to read the key file",
                                         "Make that user the file's owner, for example with `chown kimberlite: FILE`.")
-                          : Explanation("cannot read the key file", "Check the path in node.key_file."));
+                          : Explanation("cannot read the key file",
+                                        "Check the path in node.key_file. If the key is lost or destroyed, run "
+                                        "`kimberlited setup` with --restore BACKUP or --new-key."));
   }
   if (read->world_readable) {
     log_event(Level::kWarn, "key_file_open_to_all",
@@ -213,6 +216,7 @@ Result<Identity> read_identity(const Configuration& configuration) {
                 "Such a network is meant for testing. Check node.genesis_file, or set node.production = false.");
   }
   TRY_ASSIGN(auto key, read_key_file(configuration.key_file));
+  TRY(check_key_tie(configuration, genesis.chain_id, key.public_key()));
   return Identity{std::move(genesis), std::move(key)};
 }
 
@@ -257,6 +261,7 @@ Result<Startup> prepare(Identity identity, const Configuration& configuration, T
     return fail(Reason::STORE_IO, configuration.data_dir.string(), made.error().message.cause(),
                 "Check node.data_dir, the permissions of its parent folder, and the free disk space.");
   const auto directory = configuration.data_dir / "store";
+  const Digest chain_id_in_file = genesis.chain_id;  // The tie is checked before the store can correct this.
   TRY_ASSIGN(auto store, open_store_of(configuration, genesis));
   if (const std::string warning = genesis_layout_warning(genesis);
       !warning.empty() && store->snapshot()->tip().height.value == 0)
@@ -274,6 +279,7 @@ Result<Startup> prepare(Identity identity, const Configuration& configuration, T
   TRY(check_clock_and_rules(*store->snapshot(), now));
   const auto validators = ledger::voting_set(*store->snapshot()).validators;
   TRY(check_owner(validators, key.public_key(), configuration.participant));
+  TRY(tie_key(configuration, chain_id_in_file, key.public_key()));
   Startup out{std::move(genesis), std::move(key), std::move(store), nullptr, {}};
   TRY(open_journal(out, configuration));
   return out;

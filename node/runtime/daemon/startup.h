@@ -23,7 +23,7 @@ struct Identity {
 };
 /// Reads the genesis document and the key file. First runs a self-test of signature verification, and applies the
 /// setting node.libsodium_only to the whole process. Fails with BAD_CONFIGURATION, UNKNOWN_KEY, or the errors of
-/// parse_genesis and check_restore_finished.
+/// parse_genesis, check_restore_finished and check_key_tie.
 Result<Identity> read_identity(const Configuration& configuration);
 
 /// Everything that a node needs to start, opened and checked.

@@ -22,7 +22,7 @@ bool has_content(const std::filesystem::path& file) {
 
 std::string how_to_accept(std::string_view part) {
   return absl::StrCat("accept the loss with `kimberlited accept-loss ", std::string(part),
-                      "`. See manual/operations/private-data.md.");
+                      "`. See manual/operations/recover.md.");
 }
 
 std::optional<Finding> inspect_store(const Places& places, office::StoreKind kind) {
@@ -109,8 +109,17 @@ std::string store_problem(const Places& places, office::StoreKind kind, const Er
   if (error.reason == Reason::STORE_NEWER_FORMAT) return problem + "install the release that wrote it";
   if (error.reason != Reason::STORE_CORRUPT)
     return problem + "close any other program that has the file open, and check the disk";
-  return absl::StrCat(problem, "no other node has them, so restore the file from a backup, or ",
-                      how_to_accept(part_of(kind)));
+  return absl::StrCat(problem,
+                      "no other node has them. If the file was moved, or its disk is not mounted, put it back. "
+                      "Otherwise stop the node, and run `kimberlited restore BACKUP --only ",
+                      std::string(part_of(kind)), "`, or ", how_to_accept(part_of(kind)));
+}
+
+Result<void> record_missing_stores(const std::filesystem::path& data_dir) {
+  for (const office::StoreKind kind : kStoreKinds)
+    if (!has_content(data_dir / office::file_name(kind)))
+      TRY(write_database_record(data_dir, part_of(kind), {.is_replaced = true}));
+  return {};
 }
 
 std::optional<Finding> inspect_refusals(const Places& places) {

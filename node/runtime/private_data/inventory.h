@@ -67,6 +67,10 @@ Result<office::Store> open_and_check(const Places& places, office::StoreKind kin
 /// Returns the operator's warning for an error of those functions.
 std::string store_problem(const Places& places, office::StoreKind kind, const Error& error);
 
+/// Records the stores that an emptied data folder lacks as lost. The node would otherwise create them as new ones.
+/// Fails with STORE_IO.
+Result<void> record_missing_stores(const std::filesystem::path& data_dir);
+
 /// Returns the missing and damaged attachments, except those whose loss has been accepted. Fails like open_recorded().
 Result<office::LostAttachments> lost_attachments(const Places& places);
 

@@ -64,7 +64,8 @@ bool Keeper::Reread::is_due(const std::filesystem::path& file) {
   return true;
 }
 
-Keeper::Keeper(Parts parts) : parts_(std::move(parts)) {
+Keeper::Keeper(Parts parts)
+    : parts_(std::move(parts)), is_readiness_recorded_(read_ready_key(places().data_dir) == parts_.node_key.hex()) {
   const bool is_empty = std::ranges::none_of(kStoreKinds, [this](office::StoreKind kind) {
     return is_file_present(places().file(kind)) || read_database_record(places().data_dir, part_of(kind));
   });
@@ -84,10 +85,12 @@ Keeper::~Keeper() {
   }
   changed_.notify_all();
   thread_.join();
+  record_readiness();
   look_for_emptied_folder();
 }
 
-void Keeper::set_status(bool is_progressing, bool votes) {
+void Keeper::set_status(bool is_progressing, bool votes, bool is_key_refused) {
+  is_key_refused_ = is_key_refused;
   is_progressing_ = is_progressing;
   if (is_progressing) has_progressed_ = true;
   if (!votes || has_voted_) return;
@@ -134,12 +137,19 @@ Result<void> Keeper::check_ownership(office::StoreKind kind) const {
         "this node is not the current node of " + parts_.participant +
             ", so it does not change the office's records or notes",
         "It has been replaced, or its new key is not in use yet. Use the current node, or ask your administrator.");
-  // Peers reject a node that was replaced long ago, so its own log never tells it.
-  if (has_progressed_ && knows_its_past()) return {};
+  // Peers reject a node that was replaced long ago, so its own log never tells it. Their silence is only an outage.
+  const bool is_in_outage = is_readiness_recorded_ && !is_key_refused_;
+  if ((has_progressed_ || is_in_outage) && knows_its_past()) return {};
   return fail(Reason::UNAVAILABLE, std::string(part_of(kind)),
-              "this node has not joined the network since it started, so it cannot tell whether its records are the "
+              "this node has not joined the network with its key, so it cannot tell whether its records are the "
               "current ones",
-              "Try again when the node is ready.");
+              "Try again when the node is ready. If it has been replaced, use the current node.");
+}
+
+// After a failure, the next look tries again.
+void Keeper::record_readiness() {
+  if (has_progressed_ && !is_readiness_recorded_ && write_ready_key(places().data_dir, parts_.node_key.hex()))
+    is_readiness_recorded_ = true;
 }
 
 Result<void> Keeper::use_store(office::StoreKind kind, bool is_write,
@@ -202,6 +212,7 @@ void Keeper::run() {
 }
 
 void Keeper::look() {
+  record_readiness();
   look_for_emptied_folder();
   look_at_refusals();
   std::vector<std::string> warnings{refusals_problem_, look_at_viewing_keys()};
@@ -259,7 +270,8 @@ void Keeper::look_at_store(office::StoreKind kind) {
   if (kind == office::StoreKind::kOffice && checked.error().reason == Reason::STORE_CORRUPT) followed_.reset();
 }
 
-// An emptied data folder has lost the records too. But if the key has voted before, the log shows that it existed.
+// An emptied data folder has lost the records too. If the key came without its tie (daemon/key_ties.h), only its
+// earlier votes show that they existed.
 void Keeper::look_for_emptied_folder() {
   if (!began_empty_ || (!has_voted_ && !parts_.is_key_retired())) return;
   for (const office::StoreKind kind : kStoreKinds) {

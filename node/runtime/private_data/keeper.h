@@ -53,8 +53,8 @@ class Keeper {
   Keeper& operator=(const Keeper&) = delete;
 
   [[nodiscard]] const Places& places() const { return parts_.places; }
-  /// Tells the keeper the state of consensus. Does no I/O.
-  void set_status(bool is_progressing, bool votes);
+  /// Tells the keeper the state of consensus, as in CoreStatus. Does no I/O.
+  void set_status(bool is_progressing, bool votes, bool is_key_refused);
   struct Report {
     std::vector<std::string> warnings;  ///< one for each part that is lost or unusable
     std::size_t losses{};               ///< how many of them are not about a mere lock
@@ -92,6 +92,7 @@ class Keeper {
   StoreState& state_of(office::StoreKind kind) { return stores_.at(static_cast<std::size_t>(kind)); }
   Result<void> check_ownership(office::StoreKind kind) const;
   bool knows_its_past() const;
+  void record_readiness();
   void run();
   void look();
   Result<void> create_if_new(office::StoreKind kind);
@@ -106,7 +107,9 @@ class Keeper {
 
   const Parts parts_;
   std::atomic<bool> is_progressing_{};
-  std::atomic<bool> has_progressed_{};
+  std::atomic<bool> has_progressed_{};       // since the start
+  std::atomic<bool> is_readiness_recorded_;  // this key has been ready, now or in an earlier run
+  std::atomic<bool> is_key_refused_{};
   std::atomic<bool> has_voted_{};
   std::atomic<bool> began_empty_{};
   Reread refusals_reread_;  // like the next four members, only for the keeper's thread

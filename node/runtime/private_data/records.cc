@@ -17,6 +17,7 @@ constexpr std::string_view kReplacedText = "replaced\n";
 constexpr std::string_view kAcceptedKeyWord = "accepted";
 constexpr std::string_view kKeysRecordName = "viewing-keys";
 constexpr std::string_view kFirstKeyName = "first-key";
+constexpr std::string_view kReadyKeyName = "ready-key";
 constexpr std::string_view kLostAttachmentsName = "lost-attachments";
 constexpr std::string_view kExportWord = "export";
 
@@ -50,6 +51,14 @@ std::string read_first_key(const std::filesystem::path& data_dir) {
 
 Result<void> write_first_key(const std::filesystem::path& data_dir, std::string_view key) {
   return write_inventory_file(inventory_file(data_dir, kFirstKeyName), key);
+}
+
+std::string read_ready_key(const std::filesystem::path& data_dir) {
+  return read_file(inventory_file(data_dir, kReadyKeyName), kInventoryFileBytesMax).value_or("");
+}
+
+Result<void> write_ready_key(const std::filesystem::path& data_dir, std::string_view key) {
+  return write_inventory_file(inventory_file(data_dir, kReadyKeyName), key);
 }
 
 KeysRecord read_keys_record(const std::filesystem::path& data_dir) {

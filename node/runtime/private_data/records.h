@@ -35,6 +35,11 @@ std::string read_first_key(const std::filesystem::path& data_dir);
 /// Fails with STORE_IO.
 Result<void> write_first_key(const std::filesystem::path& data_dir, std::string_view key);
 
+/// Returns the node key, in hex, with which the node was last ready, or an empty string.
+std::string read_ready_key(const std::filesystem::path& data_dir);
+/// Fails with STORE_IO.
+Result<void> write_ready_key(const std::filesystem::path& data_dir, std::string_view key);
+
 /// The viewing keys and the partners' exports that the node has had.
 struct KeysRecord {
   std::map<std::uint32_t, std::string> keys;  ///< public keys in hex, by their numbers on the ledger

@@ -104,13 +104,15 @@ void remove_contents(const fs::path& folder) {
   for (const auto& item : fs::directory_iterator(folder)) fs::remove_all(item.path());
 }
 
-// The log shows that the key has proposed a block, so the wiped node detects the loss before it votes.
+// The key's tie is lost too, or the node would not start. The log shows that the key has proposed a block, so the wiped
+// node detects the loss before it votes.
 Result<ActiveFault> lose_disk(Testbed& testbed, SeededRandom& random) {
   const auto node = random.pick_nodes(1, testbed.nodes()).front();
   TRY(wait_for_own_block(testbed, node));
   stop(testbed, node);
   testbed.begin_incarnation(node);
   remove_contents(testbed.data(node));
+  fs::remove_all(testbed.network().node_folder(testbed.code(node)) / "data-ids");
   testbed.network().start(testbed.code(node));
   return ActiveFault{.what = describe("disk lost:", testbed, {node}),
                      .affected = {node},

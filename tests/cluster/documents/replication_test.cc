@@ -49,7 +49,7 @@ TEST(DocumentReplication, ReachesEveryNodeAndRefillsAWipedOne) {
   for (const std::string from : {"genesis", "snapshot"}) {
     network.signal("IN", SIGKILL);
     EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return copies() == "3"; }));
-    std::filesystem::remove_all(network.node_folder("IN") / "data");
+    network.wipe("IN");
     std::filesystem::remove(network.log_file("IN"));
     network.reconfigure("IN", "\"genesis\"\n", "\"" + from + "\"\n");
     network.restart("IN", SIGKILL);

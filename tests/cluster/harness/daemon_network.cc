@@ -285,6 +285,10 @@ void DaemonNetwork::set_peers(const std::string& code, const std::map<std::strin
   write_text(configuration(code), text);
 }
 
+void DaemonNetwork::wipe(const std::string& code) const {
+  for (const char* folder : {"data", "data-ids"}) std::filesystem::remove_all(node_folder(code) / folder);
+}
+
 void DaemonNetwork::start(const std::string& code) {
   const Launch& launch = launches_[code];
   pids_[code] = spawn(launch.daemon.empty() ? daemon_ : launch.daemon,

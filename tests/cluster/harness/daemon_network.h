@@ -91,6 +91,8 @@ class DaemonNetwork {
   /// Writes a new key file for the node, and lists the key in every node's configuration. Each node picks up the change
   /// at its next start. The caller must register the key on the ledger.
   void set_node_key(const std::string& code, const SecretKey& key);
+  /// Leaves a stopped node only its key and settings, as on a new machine to which those were copied.
+  void wipe(const std::string& code) const;
   /// Creates a second node with the same key, data, peers and launch options, but its own ports. Use the returned
   /// address's name to start and signal it; it is not in codes(). REQUIRES: the original is not running.
   [[nodiscard]] cli::NodeAddress copy_node(const std::string& code);

@@ -142,7 +142,7 @@ TEST_F(ConfidentialTables, FollowTheFolderOfViewingKeys) {
 
   // The keys and the log are enough to show every value again.
   network_.signal("BW", SIGTERM);
-  std::filesystem::remove_all(network_.node_folder("BW") / "data");
+  network_.wipe("BW");
   network_.start("BW");
   EXPECT_TRUE(shows("BW", "BW", true)) << network_.describe();
 }

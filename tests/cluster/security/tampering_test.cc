@@ -107,11 +107,7 @@ TEST_F(Tampering, MirrorKeepsBothCheckpointsOfAFork) {
   ASSERT_EQ(mirrored.exit_code, 0) << mirrored.output;
   const std::string held = read(copy / "checkpoint");
   network_.kill_all();
-  for (const auto& code : network_.codes()) {
-    const auto data = network_.folder() / "nodes" / code / "data";
-    std::filesystem::remove_all(data);
-    std::filesystem::create_directory(data);
-  }
+  for (const auto& code : network_.codes()) network_.wipe(code);
   start_ready(network_);
   // Present a shorter log than the mirrored one first, then a longer one.
   std::uint64_t number = 100;

@@ -150,7 +150,7 @@ TEST(Node, NonVotingValidatorCountsAsOffline) {
   const std::vector<std::string> emptied{"EC", "IN"};
   for (const auto& code : emptied) {
     network.stop(code);
-    std::filesystem::remove_all(network.configuration(code).data_dir);
+    network.wipe(code);
     network.start(code);
   }
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
@@ -169,10 +169,7 @@ TEST(Node, NonVotingValidatorCountsAsOffline) {
 // A common operator mistake: the node has a new key file, but the key was never registered.
 TEST(Node, APeerThatRefusesOurKeyIsNamedAsTheReason) {
   TestNetwork network(kFour);
-  SecretKey key = SecretKey::generate();
-  // The node with the smaller key opens the connection, and only that node learns why it was rejected.
-  while (key.public_key() > test::node("EC").key->public_key()) key = SecretKey::generate();
-  network.set_node_key("BW", key);
+  network.set_node_key("BW", SecretKey::generate());
   network.start_all();
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTestTimeoutMs);
   const auto why = [&] { return network.node("BW").status().core.why; };
@@ -274,7 +271,7 @@ TEST(Node, WipedNodeThatProposedBeforeNeverVotesAgain) {
   submit_until_proposed_by(network, "AE", number);
   const auto height = network.node("BW").snapshot()->tip().height.value;
   network.stop("AE");
-  std::filesystem::remove_all(network.configuration("AE").data_dir);
+  network.wipe("AE");
   for (int start = 0; start < 2; ++start) {
     network.start("AE");
     ASSERT_TRUE(network.wait_equal(height));
@@ -322,7 +319,7 @@ TEST(Node, WipedNodeLearnsOfItsOwnVotesFromPeers) {
   ASSERT_TRUE(waits_for_votes()) << network.node("AE").status().core.replica.wait_reason;
   ASSERT_GT(verified_by_bw(), verified_before);
   network.stop("AE");
-  std::filesystem::remove_all(network.configuration("AE").data_dir);
+  network.wipe("AE");
   network.start("EC");
   network.start("AE");
   const auto retired = [&] {

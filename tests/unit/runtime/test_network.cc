@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "node/ledger/genesis_state.h"
+#include "node/runtime/daemon/key_ties.h"
 #include "node/runtime/platform/clock.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
@@ -88,6 +89,11 @@ void TestNetwork::start_all() {
 
 void TestNetwork::stop(const std::string& code) {
   nodes_.erase(code);
+}
+
+void TestNetwork::wipe(const std::string& code) {
+  std::filesystem::remove_all(configurations_.at(code).data_dir);
+  std::filesystem::remove(key_ties_path(configurations_.at(code)));
 }
 
 std::string TestNetwork::sign(const test::Signer& signer, const v1::Event& event) {

@@ -33,6 +33,8 @@ class TestNetwork {
   Node& start(const std::string& code);
   void start_all();
   void stop(const std::string& code);
+  /// Leaves a stopped node only its key, as on a new machine to which the key file was copied.
+  void wipe(const std::string& code);
   [[nodiscard]] Node& node(const std::string& code) { return *nodes_.at(code); }
   /// Returns the configuration that the node uses at its next start.
   [[nodiscard]] Configuration& configuration(const std::string& code) { return configurations_.at(code); }
