@@ -55,7 +55,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} has lost data that no other node has. Keep all backups, and follow manual/operations/private-data.md."
+          summary: "{{ $labels.instance }} has lost data that no other node has. Keep all backups, and run 'kimberlited doctor'."
       # These two limits fit the packaged timers. A node that has never had a backup reports the time 0, and gets
       # the same periods for its first one.
       - alert: KimberliteBackupOld

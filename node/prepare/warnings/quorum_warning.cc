@@ -59,19 +59,23 @@ std::optional<EventWarning> quorum_warning(const ValidatorChange& change, const 
       offline.push_back(validator.participant);
   const std::size_t online = change.after.size() - offline.size() - new_keys.size();
   if (online >= change.after.quorum_size()) return std::nullopt;
-  std::string text = "This change stops the network: it leaves " + std::to_string(online) + " of " +
-                     std::to_string(change.after.size()) + " validators online, and a block needs " +
-                     std::to_string(change.after.quorum_size()) + ".";
+  const bool has_stopped = change.before.size() < change.before.quorum_size() + offline_now.size();
+  std::string text = std::string(has_stopped ? "The network has stopped already, and this change leaves "
+                                             : "This change stops the network: it leaves ") +
+                     std::to_string(online) + " of " + std::to_string(change.after.size()) +
+                     " validators online, and a block needs " + std::to_string(change.after.quorum_size()) + ".";
   if (!offline.empty()) text += " Offline now: " + absl::StrJoin(offline, ", ") + ".";
   if (!new_keys.empty())
     text += " Offline until the node runs with its new key: " + absl::StrJoin(new_keys, ", ") + ".";
+  text += " No event becomes final until enough validators are online.";
+  if (has_stopped) text += " If they are lost for good, follow manual/operations/disaster-recovery.md.";
   offline.insert(offline.end(), new_keys.begin(), new_keys.end());
   return EventWarning{"quorum",
                       {{"online", online},
                        {"validators", change.after.size()},
                        {"quorum", change.after.quorum_size()},
                        {"offline", absl::StrJoin(offline, ", ")}},
-                      text + " No event becomes final until enough validators are online."};
+                      std::move(text)};
 }
 
 }  // namespace kimberlite::prepare

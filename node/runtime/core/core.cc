@@ -143,7 +143,7 @@ Core::Core(Parts parts)
       idle_checkpoint_timer_(parts_.context),
       offline_report_timer_(parts_.context),
       last_progress_(NodeClock::now()),
-      inbound_awaited_since_(last_progress_) {
+      started_at_(last_progress_) {
   CatchUp::Parts callbacks;
   callbacks.request_block = [this](const consensus::QuorumCertificate& finalization, std::size_t attempt) {
     body_fetch_.request_finalized_block(finalization, attempt);

@@ -63,9 +63,8 @@ inline constexpr std::size_t kForkCertificatesMax = 8;
 /// and votes for single-envelope blocks only. A hard limit could deadlock the network, because a node may not delete a
 /// body that it voted for.
 inline constexpr std::uint64_t kUndecidedBytesMax = 256UL * 1024 * 1024;
-/// The node warns that its peer port may be unreachable if no peer has ever connected to it, and it has been without a
-/// connection to any of the validators that should do so for this long.
-inline constexpr std::int64_t kNoInboundWarningMs = 10'000;
+/// For this long after its start, the node does not warn of a lack of margin, because it is still connecting.
+inline constexpr std::int64_t kConnectingMs = 10'000;
 
 /// This node's view of one validator, which may be the node itself.
 struct ValidatorStatus {
@@ -87,6 +86,8 @@ struct CoreStatus {
   std::string role;          ///< why this node does not vote; empty if it does
   std::string why;           ///< why the node makes no progress; empty if it does
   bool progressing{};
+  /// True if f + 1 validators and this node disagree about each other's keys, so its log may lack its own replacement.
+  bool is_key_refused{};
   std::vector<std::string> offline;  ///< participants whose node cannot vote now, possibly including this one
   std::vector<ValidatorStatus> by_validator;
   std::int64_t clock_ahead_ms{};             ///< the local clock's offset from the median
@@ -233,6 +234,7 @@ class Core {
   [[nodiscard]] std::optional<consensus::ValidatorIndex> self() const;
   [[nodiscard]] consensus::Config consensus_config() const;
   [[nodiscard]] consensus::BlockRef final_block() const;
+  void on_own_vote(Epoch epoch, View view);
   void announce_voting_status();
   void send_voting_status(std::size_t peer);
   void begin_next_epoch();
@@ -259,7 +261,7 @@ class Core {
   [[nodiscard]] std::int64_t median_clock_offset() const;
   [[nodiscard]] Height height_of(LogSize size) const;
   [[nodiscard]] bool is_behind() const;
-  [[nodiscard]] std::string inbound_connection_warning() const;
+  [[nodiscard]] bool is_key_refused() const;
   [[nodiscard]] ValidatorStatus status_of(consensus::ValidatorIndex validator, std::int64_t median_ms) const;
 
   // Offline validators (core_liveness.cc).
@@ -334,14 +336,13 @@ class Core {
   std::optional<TimeMs> wake_time_;
   bool announced_voting_{true};  // the last voting status sent; peers assume true by default
   bool heartbeat_due_{};
-  bool had_inbound_connection_{};  // true once a peer for which this node waits has connected
   bool work_signalled_{};
   bool work_update_posted_{};
   bool stopping_{};
 
   std::deque<PendingPersist> pending_;
   SteadyTime last_progress_;
-  SteadyTime inbound_awaited_since_;  // the start, the last epoch change or the last loss of such a peer
+  const SteadyTime started_at_;
 };
 
 }  // namespace kimberlite::runtime

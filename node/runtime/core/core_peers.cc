@@ -24,6 +24,18 @@ struct Overloaded : Visitors... {
   using Visitors::operator()...;
 };
 
+// Returns the view of the validator's vote in the message, if it has one.
+std::optional<View> view_voted_in(const consensus::Message& message,
+                                  std::optional<consensus::ValidatorIndex> validator) {
+  if (!validator) return std::nullopt;
+  const auto* vote = std::get_if<consensus::VoteMessage>(&message);
+  if (vote != nullptr && vote->vote.validator == *validator) return vote->vote.view;
+  const auto* certificate = std::get_if<consensus::QuorumCertificate>(&message);
+  if (certificate != nullptr && std::ranges::binary_search(certificate->validators, *validator))
+    return certificate->view;
+  return std::nullopt;
+}
+
 }  // namespace
 
 void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
@@ -35,7 +47,6 @@ void Core::peer_connected(std::size_t peer, const net::PeerHello& hello) {
                       .clock_ms = wall_now_ms().value + hello.clock_offset_ms - steady_now_ms().value,
                       .connected_at = NodeClock::now()};
   const std::string name = membership_.name_of(peer);
-  if (membership_.waits_for(peer)) had_inbound_connection_ = true;
   log_event(Level::kInfo, "peer_connected", {{"participant", name}, {"final_height", hello.final_height}});
   if (std::abs(hello.clock_offset_ms) > net::kClockOffsetMaxMs)
     log_event(Level::kWarn, "clock_apart", {{"participant", name}, {"ms", std::to_string(hello.clock_offset_ms)}});
@@ -72,9 +83,6 @@ void Core::peer_disconnected(std::size_t peer, const Error& why) {
   log_event(is_too_old ? Level::kWarn : Level::kInfo, "peer_disconnected",
             {{"participant", membership_.name_of(peer)}, {"why", describe_peer_error(why)}});
   const auto validator = membership_.validator_of(peer);
-  // A peer that is too old has reached this node, so the firewall is not at fault.
-  if (is_too_old && membership_.waits_for(peer)) had_inbound_connection_ = true;
-  if (was_connected && membership_.waits_for(peer)) inbound_awaited_since_ = NodeClock::now();
   // A validator that was never connected is left to report_offline_validators().
   if (was_connected && validator) step(consensus::PeerDisconnected{*validator});
 }
@@ -129,10 +137,7 @@ void Core::receive(std::size_t peer, const consensus::Message& message, Epoch me
   epochs_.record_peer_epoch(peer, message_epoch);
   const auto* request = std::get_if<consensus::QuorumCertificateRequest>(&message);
   if (request != nullptr && !membership_.validator_of(peer)) return answer_follower(peer, *request);
-  const auto* vote_message = std::get_if<consensus::VoteMessage>(&message);
-  if (eligibility_.awaits_first_vote() && vote_message != nullptr &&
-      vote_message->vote.validator == membership_.own_index())
-    return eligibility_.on_own_vote_seen();
+  if (const auto view = view_voted_in(message, membership_.own_index())) on_own_vote(message_epoch, *view);
   step(consensus::Received{membership_.validator_of(peer), message});
 }
 
@@ -147,7 +152,10 @@ void Core::deliver(std::size_t peer, PeerInput input) {
                      on_recovery_certificate(peer, certificate);
                  },
                  [&](const consensus::QuorumCertificateRequest& request) { receive(peer, request, request.epoch); },
-                 [&](OtherEpochFrame& frame) { epochs_.on_other_epoch_frame(peer, std::move(frame)); },
+                 [&](OtherEpochFrame& frame) {
+                   if (frame.own_vote) on_own_vote(frame.epoch, *frame.own_vote);
+                   epochs_.on_other_epoch_frame(peer, std::move(frame));
+                 },
                  [&](ProposalFrame& frame) { on_proposal(peer, std::move(frame)); },
                  [&](const EnvelopesFrame& frame) { on_envelopes(peer, frame); },
                  [&](const EnvelopeRequestFrame& frame) { gossip_.respond(peer, frame.ids); },

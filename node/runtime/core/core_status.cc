@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "node/ledger/rules_version/rules_version.h"
-#include "node/ledger/voting_set.h"
 #include "node/net/hello.h"
 #include "node/runtime/core/clock_skew.h"
 #include "node/runtime/core/core.h"
+#include "node/runtime/core/failure_margin.h"
 #include "node/runtime/core/stall_reason.h"
 #include "node/runtime/platform/clock.h"
 #include "proto/base/release.h"
@@ -110,27 +110,11 @@ bool Core::is_behind() const {
   return std::cmp_greater_equal(std::ranges::count_if(validators.all(), is_ahead), validators.weak_quorum_size());
 }
 
-// Returns a warning if none of the validators that should connect to this node has done so, and an empty string
-// otherwise. Without the warning, a firewall that blocks the peer port would look as if the peers were offline. A
-// node that has just joined opened all its connections itself, and no peer has a reason to connect while those last.
-std::string Core::inbound_connection_warning() const {
-  if (had_inbound_connection_ ||
-      NodeClock::now() - inbound_awaited_since_ < std::chrono::milliseconds(kNoInboundWarningMs))
-    return {};
-  const ValidatorSet& validators = membership_.validators();
-  std::string initiators;
-  for (consensus::ValidatorIndex validator = 0; validator < validators.size(); ++validator) {
-    const auto peer = membership_.peer_of(validator);
-    if (!peer || !membership_.waits_for(*peer)) continue;
-    if (connections_.is_connected(*peer)) return {};
-    initiators += " " + validators[validator].participant;
-  }
-  if (initiators.empty()) return {};
-  const auto addresses = ledger::voting_set(execution_.final_state()).addresses;
-  const auto ours = addresses.find(validators[*membership_.own_index()].participant);
-  return "no peer has connected to this node since it started, although these validators should have:" + initiators +
-         ". Check that they can reach this node's peer port at " +
-         (ours == addresses.end() ? "its registered address" : ours->second) + ".";
+bool Core::is_key_refused() const {
+  std::size_t refusals = 0;
+  for (consensus::ValidatorIndex validator = 0; validator < membership_.validators().size(); ++validator)
+    if (const PeerInfo* note = peer_info_of(validator); note != nullptr && note->refusal) ++refusals;
+  return refusals >= membership_.validators().weak_quorum_size();
 }
 
 CoreStatus Core::status() const {
@@ -140,6 +124,7 @@ CoreStatus Core::status() const {
   out.validators = membership_.validators().size();
   out.votes = self().has_value() && !eligibility_.is_fenced() && !out.replica.rolled_back;
   out.role = eligibility_.not_voting_reason();
+  out.is_key_refused = is_key_refused();
   out.pool_envelopes = pool_.size();
   out.pool_bytes = pool_.bytes();
   out.submissions_waiting = intake_.waiting();
@@ -173,8 +158,6 @@ CoreStatus Core::status() const {
   }
   for (const auto leader : out.replica.skipped)
     out.skipped_leaders.push_back(membership_.validators()[leader].participant);
-  if (auto inbound_warning = inbound_connection_warning(); !inbound_warning.empty())
-    out.warnings.push_back(std::move(inbound_warning));
   for (consensus::ValidatorIndex validator = 0; validator < out.validators; ++validator) {
     ValidatorStatus one = status_of(validator, median_ms);
     if (one.offline) {
@@ -185,6 +168,9 @@ CoreStatus Core::status() const {
       out.warnings.push_back("the clock of " + one.participant + " is " + format_clock_skew(one.clock_ahead_ms));
     out.by_validator.push_back(std::move(one));
   }
+  if (auto margin = margin_warning(membership_.validators(), out.offline);
+      !margin.empty() && !is_halted() && NodeClock::now() - started_at_ > std::chrono::milliseconds(kConnectingMs))
+    out.warnings.push_back(std::move(margin));
   out.why = is_halted() ? conflicts_.halt_reason() : stall_reason(reach, membership_.validators(), out.replica);
   out.progressing = out.why.empty();
   return out;

@@ -16,6 +16,15 @@ std::optional<consensus::ValidatorIndex> Core::self() const {
   return is_halted() ? std::nullopt : eligibility_.voting_index();
 }
 
+// Retires the key if a peer has shown one of its votes that the journal has lost.
+void Core::on_own_vote(Epoch epoch, View view) {
+  if (!eligibility_.is_unjournaled_vote(epoch, view)) return;
+  if (self())
+    step(consensus::RolledBack{});
+  else
+    eligibility_.revoke();
+}
+
 // Notifies the peers when this validator stops or resumes voting. Otherwise they would count it towards a quorum, and
 // report a stalled network as ready.
 void Core::announce_voting_status() {
@@ -57,7 +66,6 @@ void Core::begin_next_epoch() {
 // Called by EpochManager once `membership_` holds the validators of the new epoch.
 void Core::start_epoch_consensus() {
   parts_.epoch_begun(membership_.epoch(), membership_.validators());
-  inbound_awaited_since_ = NodeClock::now();
   announce_voting_status();
   proposals_.clear();
   body_fetch_.clear();

@@ -39,6 +39,7 @@ Engine::Engine(NodeParts parts, const Snapshots& snapshots)
                  snapshots.pause),
       workers_(parts.workers),
       chain_id_(parts.genesis.chain_id),
+      own_key_(parts.key.public_key()),
       core_({std::move(parts), checkpoints_, snapshots_, metrics_,
              [this](Epoch epoch, const ValidatorSet& set) { inbox_.begin_epoch(epoch, set); },
              [this](View view) { inbox_.set_final_view(view); },
@@ -55,7 +56,7 @@ Engine::Engine(NodeParts parts, const Snapshots& snapshots)
                              }
                              return added;
                            },
-                           [this](std::size_t count) { metrics_.signatures_verified(count); }},
+                           [this](std::size_t count) { metrics_.signatures_verified(count); }, own_key_},
           workers_, context_, [this](std::size_t peer, PeerInput input) { core_.deliver(peer, std::move(input)); },
           [this](std::size_t peer, const Error& why) {
             boost::asio::post(context_, [this, peer, why] { core_.punish(peer, why); });

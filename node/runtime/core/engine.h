@@ -53,6 +53,7 @@ class Engine {
   StateSnapshots snapshots_;
   boost::asio::any_io_executor workers_;
   Digest chain_id_;
+  PublicKey own_key_;
   Core core_;
   PeerInbox inbox_;
 };

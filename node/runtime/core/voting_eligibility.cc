@@ -51,9 +51,9 @@ bool has_proposed(const GenesisDocument& genesis, const storage::Snapshot& state
 
 Error key_retired_error() {
   return {Reason::JOURNAL_ROLLED_BACK, "votes", "this node's key has cast votes that are missing from its vote journal",
-          "Either another machine uses the same key, or the data folder was emptied or restored from a backup. Give "
-          "the node a new key with `kimberlite node replace`. But if the data folder is empty only because its disk is "
-          "not mounted, stop the node, and mount the disk instead."};
+          "Either another machine uses the same key, or the data folder was emptied or is an old copy. Stop any such "
+          "machine, and give the node a new key with `kimberlite node replace`. But if the data folder is empty only "
+          "because its disk is not mounted, stop the node, and mount the disk instead."};
 }
 
 void VotingEligibility::recover(const std::vector<consensus::JournalRecord>& journal) {
@@ -102,6 +102,7 @@ std::string VotingEligibility::not_voting_reason() const {
 // the reason.
 void VotingEligibility::revoke() {
   may_vote_ = false;
+  awaiting_first_vote_ = false;
   parts_.ineligible_reason = key_retired_error().to_string();
   log_event(Level::kError, "follower", {{"why", parts_.ineligible_reason}});
   parts_.writer.retire_key(parts_.key.public_key());
@@ -111,11 +112,6 @@ void VotingEligibility::revoke() {
 void VotingEligibility::on_initial_state(std::size_t peer, Height height) {
   if (awaiting_first_vote_) reported_heights_[peer] = height;
   reevaluate();
-}
-
-void VotingEligibility::on_own_vote_seen() {
-  awaiting_first_vote_ = false;
-  revoke();
 }
 
 bool VotingEligibility::has_caught_up_with_peers() const {

@@ -1,11 +1,12 @@
 // VotingEligibility decides whether this node's key may vote, because a node that lost its vote journal could
 // equivocate.
 //
-// An empty journal can mean a new key or a lost disk. The node therefore first hears from a quorum, and catches up as a
-// follower. If a peer returns one of the key's votes, or the key ever proposed a block, the key is retired permanently.
-// A key is also retired if it proposed a block that its journal does not cover, because the journal is then an old copy
-// or was recreated. A vote that only unreachable or faulty peers know goes unnoticed, and the node then counts among
-// the f faulty validators. Only the core thread may use this class.
+// Startup refuses a key whose data folder is gone (daemon/key_ties.h). These checks are for an old copy of that folder,
+// and for a key that was copied without its tie. An empty journal can then mean a new key or a lost disk, so the node
+// first hears from a quorum, and catches up as a follower. With any journal, the key is retired permanently if a peer
+// returns a vote of any epoch that the journal lacks, or if the key proposed a block that the journal does not cover. A
+// vote that only unreachable or faulty peers know goes unnoticed, and the node then counts among the f faulty
+// validators. Only the core thread may use this class.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -15,6 +16,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "consensus/actions.h"
@@ -69,9 +71,11 @@ class VotingEligibility {
   /// `height` is the final height in its Hello. A Hello alone must not count, because it may come from the peer's
   /// validator discovery, which states height 0 and echoes nothing.
   void on_initial_state(std::size_t peer, Height height);
-  /// Retires this node's key. Call it when a peer sends a vote signed by that key while the journal is empty, which
-  /// shows that the journal has lost votes.
-  void on_own_vote_seen();
+  /// Returns true if the key is not retired yet, and its journal ends before this view. A vote that the key cast there
+  /// has then been lost.
+  [[nodiscard]] bool is_unjournaled_vote(Epoch epoch, View view) const {
+    return (may_vote_ || awaiting_first_vote_) && std::pair(epoch, view) > voted_.newest();
+  }
   /// Decides the next step for a node that has not voted yet and has caught up:
   /// - a node that is not a validator yet requests a validator slot;
   /// - a validator retires its key if the log shows that the key proposed a block before;

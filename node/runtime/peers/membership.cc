@@ -137,12 +137,9 @@ void Membership::set_indices(const std::vector<std::optional<std::size_t>>& indi
   peer_by_validator_.assign(set_.validators.size(), std::nullopt);
   validator_by_peer_.clear();
   names_.clear();
-  awaited_.clear();
   for (std::size_t i = 0; i < peers_.size(); ++i) {
     if (!indices[i]) continue;
     names_.emplace(*indices[i], peers_[i].participant);
-    if (own_index_ && peers_[i].initiator == net::Initiator::kSmallerKey && peers_[i].key < own_key_)
-      awaited_.insert(*indices[i]);
     const auto validator = set_.validators.index_of(peers_[i].key);
     if (!validator) continue;
     peer_by_validator_[*validator] = indices[i];

@@ -67,9 +67,6 @@ class Membership {
   [[nodiscard]] std::optional<std::size_t> peer_of(consensus::ValidatorIndex validator) const;
   /// Returns a peer's validator index, or nullopt if the peer is not a validator in this epoch.
   [[nodiscard]] std::optional<consensus::ValidatorIndex> validator_of(std::size_t peer) const;
-  /// Returns true if this node is a validator that leaves it to the peer to open their connection, because the peer's
-  /// key is smaller.
-  [[nodiscard]] bool waits_for(std::size_t peer) const { return awaited_.contains(peer); }
   /// Returns the participant that runs a peer, or "?" if it is no longer a peer.
   [[nodiscard]] std::string name_of(std::size_t peer) const;
 
@@ -87,7 +84,6 @@ class Membership {
   std::optional<consensus::ValidatorIndex> own_index_;
   bool is_dropped_later_{};  // true if this node's key is missing from the validators of a later epoch
   std::vector<net::PeerAddress> peers_;
-  std::set<std::size_t> awaited_;
   std::vector<std::optional<std::size_t>> peer_by_validator_;
   std::map<std::size_t, consensus::ValidatorIndex> validator_by_peer_;
   std::map<std::size_t, std::string> names_;

@@ -311,8 +311,21 @@ Result<std::optional<PeerInput>> PeerInbox::open_without_envelopes(std::size_t p
   }
   const auto now = voters();
   if (const auto message_epoch = epoch_of(message); message_epoch && *message_epoch != now->epoch)
-    return OtherEpochFrame{*message_epoch, job.frame, finalized_in(message)};
+    return OtherEpochFrame{*message_epoch, job.frame, finalized_in(message),
+                           *message_epoch > now->epoch ? own_vote_in(message) : std::nullopt};
   return open(message, *now);
+}
+
+// A peer echoes a node's votes only once, on connecting, when a node that has lost its data may be many epochs behind.
+// That node knows no validators of the vote's epoch, but it can recognize its own signature.
+std::optional<View> PeerInbox::own_vote_in(const v1::PeerMessage& message) const {
+  if (!message.has_vote()) return std::nullopt;
+  const auto vote = decode(message.vote().vote());
+  if (!vote) return std::nullopt;
+  parts_.verified(1);
+  const bool is_own = verify_tagged(parts_.own_key, consensus::vote_tag(vote->kind),
+                                    consensus::vote_payload(parts_.chain_id, *vote), vote->signature);
+  return is_own ? std::optional(vote->view) : std::nullopt;
 }
 
 // A certificate of a decided view still goes to the core in two cases. If it costs no signature check, it shows how far

@@ -93,6 +93,8 @@ struct OtherEpochFrame {
   Epoch epoch;
   std::shared_ptr<const net::Frame> frame;
   std::optional<Digest> finalized;  ///< the finalized block, if the message is a finalization
+  /// The view, if the message is a vote of a later epoch that this node's own key has signed. That much is verified.
+  std::optional<View> own_vote = {};
 };
 
 /// A parsed peer message, as delivered to the core thread.
@@ -129,6 +131,7 @@ class PeerInbox {
     std::function<Result<void>(std::size_t peer, const CheckpointVote&)> checkpoint;
     /// Receives the number of signatures verified, for the metrics. Called on any thread.
     std::function<void(std::size_t count)> verified;
+    PublicKey own_key = {};
   };
   using Deliver = std::function<void(std::size_t peer, PeerInput)>;
   using Punish = std::function<void(std::size_t peer, const Error&)>;
@@ -178,6 +181,7 @@ class PeerInbox {
   Result<bool> open_envelopes(std::size_t peer, FrameJob& job);
   Result<EnvelopePtr> open_or_find(const std::string& signed_bytes);
   Result<std::optional<PeerInput>> open_without_envelopes(std::size_t peer, const FrameJob& job) const;
+  [[nodiscard]] std::optional<View> own_vote_in(const v1::PeerMessage& message) const;
   static Result<std::optional<PeerInput>> open(const v1::PeerMessage& message, const Voters& voters);
   [[nodiscard]] std::shared_ptr<Voters> voters() const;
 

@@ -1,17 +1,14 @@
-// Tests that nodes warn when their data may be stale or they need an operator: when cut off, with a wrong clock, or
-// with an unreachable port. Not covered: tables locked by another program (see table_writer_test.cc).
+// Tests that nodes warn when their data may be stale or they need an operator: when cut off, with a wrong clock, with
+// an unreachable port, or without a margin. Not covered: tables locked by another program (see table_writer_test.cc).
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <signal.h>
 
 #include <algorithm>
-#include <chrono>
 #include <string>
-#include <thread>
 
 #include "cli/nodes/http_get.h"
 #include "node/net/hello.h"
-#include "node/runtime/core/core.h"
 #include "proto/base/civil_time.h"
 #include "tests/cluster/chaos/node_clock.h"
 #include "tests/cluster/harness/byzantine_peer.h"
@@ -87,27 +84,66 @@ TEST(Warnings, WrongClockIsReportedByItsNodeAndByPeers) {
   EXPECT_TRUE(network.wait_ready("AE", kWaitTimeoutMs)) << network.describe();
 }
 
-TEST(Warnings, UnreachablePeerPortIsReported) {
+// Without a quorum, no block tells the peers the new time.
+TEST(Warnings, PeersBelieveACorrectedClockWithoutABlock) {
   DaemonNetwork network({});
-  // In each pair, the node with the smaller key connects, so the node with the largest key has only inbound
-  // connections.
-  const std::string called =
-      *std::ranges::max_element(network.codes(), {}, [&](const std::string& code) { return network.node_key(code); });
-  const std::string address = network.peer_address(called);
-  std::string settings = read(network.configuration(called));
-  const std::size_t at = settings.find("\"" + address + "\"");
-  ASSERT_NE(at, std::string::npos) << settings;
-  write(network.configuration(called), settings.replace(at, address.size() + 2, "\"127.0.0.1:0\""));
-  network.start_all();
-  const auto warning = [&] {
-    const auto status = network.client(called).status();
-    return status && !status->warnings().empty() ? status->warnings(status->warnings_size() - 1) : std::string();
-  };
-  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return !warning().empty(); }));
-  EXPECT_THAT(warning(), testing::EndsWith("Check that they can reach this node's peer port at " + address + "."));
+  auto clock = test::must(chaos::NodeClock::make(network.folder() / "clock"));
+  clock->set_ahead(2 * kHourMs);
+  network.set_launch("AE", {.environment = clock->environment()});
+  for (const char* code : {"AE", "BW", "EC"}) network.start(code);
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
+    return response_text(network, "BW", "/readyz").contains("its clock is 2 h ahead");
+  })) << response_text(network, "BW", "/readyz");
+  clock->set_ahead(0);
+  for (const char* code : {"AE", "BW", "EC"}) EXPECT_TRUE(network.wait_ready(code)) << network.describe();
+  EXPECT_EQ(test::must(network.client("BW").status())->final_height(), 0U);
 }
 
-TEST(Warnings, AnOldPeerIsReportedAsTooOldAndNotAsAFirewallFault) {
+DaemonNetwork::CommandResult run_doctor(const DaemonNetwork& network, const std::string& code) {
+  return DaemonNetwork::run_daemon({"doctor", "--config", network.configuration(code).string()});
+}
+
+// All peers would connect to the greatest key, and none would ever try the address of the smallest.
+TEST(Warnings, AnUnreachableValidatorVotesAndDoctorNamesItsAddress) {
+  for (const bool has_greatest_key : {true, false}) {
+    DaemonNetwork network({});
+    const auto [smallest, greatest] =
+        std::ranges::minmax(network.codes(), {}, [&](const std::string& code) { return network.node_key(code); });
+    const std::string& hidden = has_greatest_key ? greatest : smallest;
+    const std::string& other = has_greatest_key ? smallest : greatest;
+    const std::string address = network.peer_address(hidden);
+    std::string settings = read(network.configuration(hidden));
+    const std::size_t at = settings.find("\"" + address + "\"");
+    ASSERT_NE(at, std::string::npos) << settings;
+    write(network.configuration(hidden), settings.replace(at, address.size() + 2, "\"127.0.0.1:0\""));
+    start_ready(network);
+    commit(network, other, 1);
+    ASSERT_TRUE(network.wait_equal(1)) << network.describe();
+    EXPECT_THAT(run_doctor(network, other).output, HasSubstr("ok    address"));
+    EXPECT_THAT(
+        run_doctor(network, hidden).output,
+        HasSubstr("note  address      this machine cannot reach the node at its registered address, " + address));
+    network.signal(other, SIGTERM);
+    commit(network, hidden, 2);
+  }
+}
+
+TEST(Warnings, TheLastBearableFailureIsReportedAndChangesNoExitCode) {
+  ReadyNetwork network;
+  const std::string warning =
+      "one more failure stops the network: only the required 3 of 4 validators can vote. Ask AE";
+  const auto warns = [&] { return response_text(network, "BW", "/readyz").contains(warning); };
+  network.signal("AE", SIGTERM);
+  ASSERT_TRUE(wait_until(kWaitTimeoutMs, warns)) << response_text(network, "BW", "/readyz");
+  EXPECT_THAT(run_cli_checked(network, {"--node", network.address("BW").grpc, "status"}).output,
+              HasSubstr("WARNING from BW: " + warning));
+  EXPECT_THAT(run_doctor(network, "BW").output,
+              testing::AllOf(HasSubstr("note  network      " + warning), Not(HasSubstr("MEND  node"))));
+  network.start("AE");
+  EXPECT_TRUE(wait_until(kWaitTimeoutMs, [&] { return !warns(); }));
+}
+
+TEST(Warnings, AnOldPeerIsReportedAsTooOld) {
   DaemonNetwork network({});
   const auto [caller, called] =
       std::ranges::minmax(network.codes(), {}, [&](const std::string& code) { return network.node_key(code); });
@@ -118,7 +154,6 @@ TEST(Warnings, AnOldPeerIsReportedAsTooOldAndNotAsAFirewallFault) {
   network.kill_all();
   network.start(called);
   ASSERT_TRUE(network.wait_ready(called, kWaitTimeoutMs, false));
-  const auto started = std::chrono::steady_clock::now();
   const std::size_t logged_before = read(network.log_file(called)).size();
   const ByzantinePeer old(network, caller);
   const auto connect_until_logged = [&](const std::string& text, const std::string& hello) {
@@ -135,13 +170,11 @@ TEST(Warnings, AnOldPeerIsReportedAsTooOldAndNotAsAFirewallFault) {
       "RELEASE_TOO_OLD", net::encode_hello(network.genesis().chain_id, "kimberlited 0.3.0, rules 3", TimeMs{}, 0)));
   // A later attempt that fails for another reason must not hide the cause.
   ASSERT_TRUE(connect_until_logged("participant=" + caller + " why=\"UNAVAILABLE", ""));
-  std::this_thread::sleep_until(started + std::chrono::milliseconds(runtime::kNoInboundWarningMs));
 
   const auto status = *test::must(network.client(called).status());
   EXPECT_THAT(std::ranges::find(status.validators(), caller, &v1::ValidatorStatus::participant)->why(),
               HasSubstr("runs release 0.3.0"));
   EXPECT_THAT(status.why(), HasSubstr(caller + " (its release is too old)"));
-  EXPECT_THAT(status.warnings(), Not(testing::Contains(HasSubstr("peer port"))));
 }
 
 }  // namespace

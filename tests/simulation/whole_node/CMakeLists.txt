@@ -17,7 +17,7 @@ target_link_options(node_simulation PRIVATE LINKER:--wrap=crypto_sign_verify_det
 # The check `evidence` runs the first seeds of this series.
 add_test(NAME node_simulation.any_replicas COMMAND node_simulation --seed 11 --count 2)
 add_test(NAME node_simulation.archive COMMAND node_simulation --archive ${CMAKE_CURRENT_SOURCE_DIR}/archive.txt)
-foreach(check determinism canary evidence join judge recovery thin words)
+foreach(check determinism canary evidence join judge recovery thin wipe words)
   add_test(NAME node_simulation.${check} COMMAND node_simulation --check ${check})
 endforeach()
 add_test(NAME node_simulation.credulous COMMAND node_simulation --check credulous --seed 1)

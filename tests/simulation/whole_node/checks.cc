@@ -175,10 +175,10 @@ bool words(std::uint64_t /*first_seed*/) {
 }  // namespace
 
 const simulation::Checks& checks() {
-  static const simulation::Checks all{
-      {"determinism", determinism}, {"canary", canary}, {"credulous", credulous},  {"evidence", evidence},
-      {"judge", check_oracle},      {"quiet", quiet},   {"join", check_idle_join}, {"recovery", recovery},
-      {"thin", check_thin_links},   {"words", words}};
+  static const simulation::Checks all{{"determinism", determinism}, {"canary", canary},      {"credulous", credulous},
+                                      {"evidence", evidence},       {"judge", check_oracle}, {"quiet", quiet},
+                                      {"join", check_idle_join},    {"recovery", recovery},  {"thin", check_thin_links},
+                                      {"wipe", check_lost_votes},   {"words", words}};
   return all;
 }
 

@@ -17,6 +17,7 @@ namespace kimberlite::whole_node {
 /// - quiet: a fault-free network is idle between events, and each node signs its whole log.
 /// - recovery: disaster recovery works at each size, and loses a block with too few statements.
 /// - thin: clients that flood a network with thin links neither stop it nor delay other users for long.
+/// - wipe: a node that is wiped or restored in a later epoch retires its key.
 /// - words: the trace can describe any malformed frame.
 const simulation::Checks& checks();
 
@@ -26,5 +27,7 @@ bool check_thin_links(std::uint64_t first_seed);
 bool check_oracle(std::uint64_t first_seed);
 /// Runs the "join" check (idle_join.cc).
 bool check_idle_join(std::uint64_t first_seed);
+/// Runs the "wipe" check (lost_votes.cc).
+bool check_lost_votes(std::uint64_t first_seed);
 
 }  // namespace kimberlite::whole_node

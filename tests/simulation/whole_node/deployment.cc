@@ -213,6 +213,18 @@ PublicKey Deployment::destroy_disk(NodeId id) {
   return one.configured_key();
 }
 
+void Deployment::wipe_disk(NodeId id) {
+  Node& one = *nodes_[id];
+  if (one.up()) one.crash();
+  world.faults.add(Fault::kRolledBack);
+  world.note(id, 0, [] { return std::string("DISK is wiped, but the key stays"); });
+  one.disk().lose_all();
+  // A vote that no connected peer holds stays unnoticed, so the node counts as faulty.
+  for (const PublicKey& key : one.used_keys()) oracle.rolled_back(id, key);
+  rolled_back_.emplace(one.configured_key(), id);
+  impair(id);
+}
+
 void Deployment::lose_store(NodeId id) {
   Node& one = *nodes_[id];
   if (one.up()) one.crash();

@@ -72,6 +72,8 @@ class Deployment final : public simulation::Target {
   void lose_disk(NodeId id) override;
   /// Wipes the whole disk, and gives the machine a new node key, which it returns.
   PublicKey destroy_disk(NodeId id);
+  /// Wipes the whole disk of a node that keeps its key, as if that key had been copied to a new machine.
+  void wipe_disk(NodeId id);
   /// Loses the store but keeps the vote journals, so the key can vote again after the node catches up. The node counts
   /// as impaired until clear_store_impairments().
   void lose_store(NodeId id);

@@ -28,10 +28,18 @@ constexpr std::int64_t kDamageMax = 20;
 constexpr std::int64_t kDamageCertainly = 60;
 constexpr std::uint64_t kStoreDamagePerMille = 400;
 
+/// Wipes: the random stream's salt, their probability per run, and the longest pause between two attempts.
+constexpr std::uint64_t kWipeDraw = 1873;
+constexpr std::uint64_t kWipePerMille = 300;
+constexpr std::int64_t kWipeDeltasMax = 30;
+
 }  // namespace
 
 DiskFaults::DiskFaults(Deployment& deployment, std::uint64_t seed)
-    : deployment_(deployment), random_(simulation::mix(seed, kDraw)), damage_(simulation::mix(seed, kDamageDraw)) {}
+    : deployment_(deployment),
+      random_(simulation::mix(seed, kDraw)),
+      damage_(simulation::mix(seed, kDamageDraw)),
+      wipes_(simulation::mix(seed, kWipeDraw)) {}
 
 void DiskFaults::begin() {
   active_ = true;
@@ -40,6 +48,19 @@ void DiskFaults::begin() {
     lose_stores(random_.between(1, kStoresMax));
   if (snapshots && random_.chance(kKillsPerMille)) kill_joining();
   if (damage_.chance(kDamagePerMille)) damage_disks(damage_.between(1, kDamageMax));
+  if (wipes_.chance(kWipePerMille)) wipe_in_later_epoch();
+}
+
+void DiskFaults::wipe_in_later_epoch() {
+  if (!active_) return;
+  const auto one = static_cast<NodeId>(wipes_.below(deployment_.size()));
+  const auto& impaired = deployment_.impaired();
+  if (deployment_.epochs_ended() > 0 && impaired.size() < deployment_.faulty_max() && !impaired.contains(one)) {
+    deployment_.wipe_disk(one);
+    return start_soon(one, wipes_);
+  }
+  deployment_.world.after(wipes_.between(1, kWipeDeltasMax * deployment_.delta_ms()),
+                          [this] { wipe_in_later_epoch(); });
 }
 
 void DiskFaults::begin_damage() {

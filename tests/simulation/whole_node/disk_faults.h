@@ -1,4 +1,4 @@
-// Injects lost stores, damaged disks and crashes during snapshot joins, in addition to the faults of
+// Injects lost stores, wiped and damaged disks, and crashes during snapshot joins, in addition to the faults of
 // tests/simulation/chaos.h. It uses separate random streams, so it does not change the runs of seeds that draw none of
 // these faults. At most f nodes are impaired at any time. Not thread-safe.
 #pragma once
@@ -31,6 +31,8 @@ class DiskFaults {
   /// Schedules damage to the journal of any node, or to the stores of at most f nodes.
   void damage_disks(std::int64_t times);
   void damage_disk();
+  /// Wipes a node that keeps its key, as soon as the validators have changed.
+  void wipe_in_later_epoch();
   void start_soon(NodeId id, simulation::Random& random);
   /// Picks a node that may lose its store without exceeding f impaired nodes. Skips nodes that are impaired for another
   /// reason.
@@ -39,6 +41,7 @@ class DiskFaults {
   Deployment& deployment_;
   simulation::Random random_;
   simulation::Random damage_;
+  simulation::Random wipes_;
   std::optional<NodeId> last_;
   bool active_{};
 };

@@ -1,6 +1,5 @@
 // The check "join": a node that is many epochs behind reaches the tip of an idle network without a restart. The seed
 // chooses the kind of node, the number of epochs, and the order, time and latency of its connections.
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -9,10 +8,9 @@
 #include <utility>
 
 #include "kimberlite/v1/peer.pb.h"
-#include "node/runtime/sync/validator_discovery.h"
 #include "tests/simulation/violation.h"
 #include "tests/simulation/whole_node/checks.h"
-#include "tests/simulation/whole_node/deployment.h"
+#include "tests/simulation/whole_node/scripted_run.h"
 #include "tests/world/full_run.h"
 
 namespace kimberlite::whole_node {
@@ -27,10 +25,6 @@ enum class Joiner : std::uint8_t {
 constexpr std::uint64_t kJoinerKinds = 4;
 
 constexpr std::uint64_t kJoinDraw = 1867;
-/// Far longer than a run, so that no heartbeat block ends a stall.
-constexpr std::int64_t kRareHeartbeatMs = 4 * 3'600'000;
-constexpr std::int64_t kJoinLimitMs = 180'000;
-constexpr std::int64_t kBecomeIdleMs = 20'000;
 constexpr std::int64_t kKeyChangesMax = 7;
 constexpr std::int64_t kDistanceMsMax = 300;
 constexpr std::int64_t kLateLinkMsMax = 15'000;
@@ -46,15 +40,12 @@ FrameBytes finalization_request(std::uint64_t epoch) {
   return std::make_shared<const std::string>(message.SerializeAsString());
 }
 
-class IdleJoin {
+class IdleJoin : ScriptedRun {
  public:
   // Any kJoinerKinds consecutive seeds cover all kinds of node.
   explicit IdleJoin(std::uint64_t seed)
-      : random_(simulation::mix(seed, kJoinDraw)),
-        kind_(static_cast<Joiner>(seed % kJoinerKinds)),
-        deployment_(draw_options(seed), {}),
-        id_(static_cast<NodeId>(random_.below(deployment_.size()))),
-        node_(deployment_.node(id_)) {}
+      : ScriptedRun(simulation::Random(simulation::mix(seed, kJoinDraw)), std::bind_front(draw_options, seed)),
+        kind_(kind_of(seed)) {}
 
   /// Throws simulation::Violation if the check fails.
   void run() {
@@ -64,73 +55,24 @@ class IdleJoin {
     run_until("the node reaches the tip", [this] { return has_joined(); });
     deployment_.run_for(kBecomeIdleMs);
     require(has_joined(), "the node stays at the tip");
-    require(!warns_of_firewall(), "the node does not blame its firewall");
     if (kind_ == Joiner::kReplaced) check_rate_limit();
-    // Among four validators, a candidate has opened all its connections before it gets its slot.
-    if (kind_ == Joiner::kCandidate && deployment_.size() == 4) check_blocked_port();
   }
 
  private:
-  DeploymentOptions draw_options(std::uint64_t seed) {
+  static Joiner kind_of(std::uint64_t seed) { return static_cast<Joiner>(seed % kJoinerKinds); }
+
+  static DeploymentOptions draw_options(std::uint64_t seed, simulation::Random& random) {
     DeploymentOptions options{.seed = seed, .heartbeat_ms = kRareHeartbeatMs};
-    options.founders = static_cast<std::size_t>(random_.between(4, 5));
-    if (random_.chance(kBySnapshotPerMille)) options.snapshot_every = random_.between(2, kJoinSnapshotEveryMax);
-    if (kind_ == Joiner::kCandidate) options.rules = first_version_with(RulesFeature::kCandidateNodes);
+    options.founders = static_cast<std::size_t>(random.between(4, 5));
+    if (random.chance(kBySnapshotPerMille)) options.snapshot_every = random.between(2, kJoinSnapshotEveryMax);
+    if (kind_of(seed) == Joiner::kCandidate) options.rules = first_version_with(RulesFeature::kCandidateNodes);
     return options;
   }
 
   [[nodiscard]] bool has_new_key() const { return kind_ == Joiner::kCandidate || kind_ == Joiner::kValidator; }
-  [[nodiscard]] NodeId other(std::int64_t turn) const {
-    return static_cast<NodeId>((id_ + 1 + turn % (deployment_.size() - 1)) % deployment_.size());
-  }
-
-  void require(bool holds, const std::string& what) const {
-    if (!holds)
-      throw simulation::Violation(
-          "L1", "expected that " + what + "; it is node " + std::to_string(id_) + ", and the " + "log has height " +
-                    std::to_string(deployment_.oracle.log().height().value) + deployment_.describe_nodes());
-  }
-
-  void run_until(const std::string& what, const std::function<bool()>& condition) {
-    for (std::int64_t waited_ms = 0; !condition(); waited_ms += runtime::kDiscoveryIntervalMs) {
-      require(waited_ms < kJoinLimitMs, what);
-      deployment_.run_for(runtime::kDiscoveryIntervalMs);
-      deployment_.discover_validators();
-    }
-  }
-
-  void add_blocks(std::int64_t count) {
-    for (; count > 0; --count) {
-      deployment_.submit_certificate();
-      run_until("an event becomes final", [this] { return deployment_.everything_final(); });
-    }
-  }
-
-  void register_key(NodeId id, const PublicKey& key) {
-    auto result = std::make_shared<runtime::SubmitResult>(runtime::Outcome::kPending);
-    deployment_.node(id == other(0) ? other(1) : other(0))
-        .submit(deployment_.participants.register_node(id, key, deployment_.time.true_wall_ms()),
-                [result](const runtime::SubmitResult& outcome) { *result = outcome; });
-    run_until("a registration is decided", [&] { return result->outcome != runtime::Outcome::kPending; });
-    require(result->outcome == runtime::Outcome::kFinal,
-            "a registration is accepted: " + result->refusal.message.text());
-  }
-
-  void change_key(NodeId id) {
-    Node& node = deployment_.node(id);
-    const PublicKey key = deployment_.participants.new_key(id);
-    node.set_key(key);
-    register_key(id, key);
-    node.stop();
-    node.start();
-    run_until("a new key votes", [&] { return node.started() && node.status().votes; });
-  }
 
   void make_history() {
-    deployment_.setting.crash_per_mille = 0;
-    deployment_.start_all();
-    deployment_.run_for(kBecomeIdleMs);
-    add_blocks(1);
+    found_network();
     deployment_.set_dead({id_});  // The simulated operators must not start it.
     if (!has_new_key()) node_.stop();
     for (std::int64_t turn = random_.between(2, kKeyChangesMax); turn > 0; --turn) {
@@ -182,10 +124,6 @@ class IdleJoin {
            node_.status().votes == (kind_ != Joiner::kReplaced);
   }
 
-  [[nodiscard]] bool warns_of_firewall() const {
-    return std::ranges::any_of(node_.status().warnings, [](const auto& text) { return text.contains("peer port"); });
-  }
-
   void check_rate_limit() {
     constexpr std::uint64_t kRequests = 50;
     const std::uint64_t before = deployment_.world.packets_sent();
@@ -196,25 +134,7 @@ class IdleJoin {
     require(deployment_.world.packets_sent() == before + kRequests + 1, "a burst of requests gets one response");
   }
 
-  // Ends the connections that only the peer would open again, as happens when the node's port is blocked.
-  void check_blocked_port() {
-    bool awaits_any = false;
-    for (NodeId peer = 0; peer < deployment_.size(); ++peer) {
-      if (deployment_.node(peer).key() >= node_.key()) continue;
-      awaits_any = true;
-      cut_link(peer, true);
-    }
-    deployment_.run_for(runtime::kNoInboundWarningMs / 2);
-    require(!warns_of_firewall(), "the peers get time to reconnect");
-    deployment_.run_for(runtime::kNoInboundWarningMs);
-    require(warns_of_firewall() == awaits_any, "the node reports a blocked port if a peer should connect to it");
-  }
-
-  simulation::Random random_;
   Joiner kind_;
-  Deployment deployment_;
-  NodeId id_;
-  Node& node_;
 };
 
 }  // namespace

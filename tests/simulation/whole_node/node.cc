@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "kimberlite/v1/peer.pb.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/voting_set.h"
 #include "node/runtime/daemon/startup.h"
@@ -33,6 +34,12 @@ SkippedCheck skipped_check_of(Broken broken, bool joining) {
   if (broken == Broken::kAnySignature || (broken == Broken::kAnySnapshot && joining)) return SkippedCheck::kSignatures;
   if (broken == Broken::kIgnoresRules) return SkippedCheck::kEnvelopes;
   return broken == Broken::kAnyRange ? SkippedCheck::kRanges : SkippedCheck::kNothing;
+}
+
+// Returns 0 for any other frame.
+Epoch epoch_of_vote(const std::string& frame) {
+  v1::PeerMessage message;
+  return Epoch{message.ParseFromString(frame) ? message.vote().vote().epoch() : 0};
 }
 
 }  // namespace
@@ -400,6 +407,8 @@ void Node::received(const PublicKey& peer, std::shared_ptr<const std::string> fr
   if (!frame) return;
   run([this, peer, frame = std::move(frame)] {
     if (joining_) return joining_->receive(peer, *frame);
+    if (setting_.broken == Broken::kDropsEarlyEchoes && epoch_of_vote(*frame) > ledger::voting_set(*snapshot_).epoch)
+      return;
     process_->receive(peer, frame);
   });
 }

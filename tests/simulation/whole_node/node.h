@@ -40,6 +40,7 @@ enum class Broken : std::uint8_t {
   kRottenJournals,       ///< Both copies of a journal get the same damage (S3).
   kLostFenceRecord,      ///< A node keeps voting after its recovery statement (S1).
   kTooFewStatements,     ///< An empty statement replaces one that a recovery needs (S1).
+  kDropsEarlyEchoes,     ///< A node drops the votes of epochs that it has not reached, also its own (S3).
   kTooManyDead,          ///< f + 1 validators never return (L1).
   kNeverIdle,            ///< One node gets new work every minute (Q1).
   kUndeclaredByzantine,  ///< The oracle treats a Byzantine node as honest (S3, S6).
