@@ -136,12 +136,15 @@ void print_rules(std::ostream& out, const v1::GetStatusResponse& status) {
     out << "Before it can be activated, these nodes must be upgraded:" << printable(behind) << ".\n";
 }
 
-/// Prints all validators as the first node that reports them sees them. The validators cannot be queried directly,
-/// because most nodes accept status requests only from their own office.
+/// Prints all validators as one node sees them, if possible a node that makes progress. The validators cannot be
+/// queried directly, because most nodes accept status requests only from their own office.
 void print_validators(std::ostream& out, const std::vector<NodeStatusResponse>& responses) {
-  const auto reporter = std::ranges::find_if(
-      responses, [](const auto& response) { return response.status && !response.status->validators().empty(); });
-  if (reporter == responses.end()) {
+  const auto insight = [](const NodeStatusResponse& response) {
+    if (!response.status || response.status->validators().empty()) return 0;
+    return response.status->progressing() ? 2 : 1;
+  };
+  const auto reporter = std::ranges::max_element(responses, {}, insight);
+  if (insight(*reporter) == 0) {
     out << "\nThe status of the validators is unknown, because a node reports it only after it has caught up. Wait, or "
            "ask another node with --node.\n";
     return;

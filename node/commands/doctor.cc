@@ -19,10 +19,15 @@
 #include "node/api/server_certificate.h"
 #include "node/commands/local_request.h"
 #include "node/commands/service_user.h"
+#include "node/ledger/voting_set.h"
+#include "node/net/one_shot_client.h"
 #include "node/office/counts.h"
 #include "node/runtime/backup/own_documents.h"
+#include "node/runtime/backup/stored_state.h"
+#include "node/runtime/core/failure_margin.h"
 #include "node/runtime/daemon/backup_record.h"
 #include "node/runtime/daemon/disk_space.h"
+#include "node/runtime/daemon/key_ties.h"
 #include "node/runtime/daemon/snapshot_start.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/daemon/viewing_key_check.h"
@@ -34,6 +39,7 @@
 #include "proto/base/files.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
+#include "proto/base/release.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/text/message_json.h"
 
@@ -92,7 +98,8 @@ void examine_node(const runtime::Configuration& configuration, std::string respo
         "key is registered.");
   if (response.empty())
     return report.problem("node", "the node does not respond at " + configuration.listen_http +
-                                      ". Check whether it is running with `systemctl status kimberlited`.");
+                                      ". Fix any other MEND line first, and run `systemctl restart kimberlited`. If "
+                                      "that fails, `journalctl -u kimberlited -p warning` gives the reason.");
   for (bool first = true; !response.empty(); first = false) {
     const std::string line = response.substr(0, response.find('\n'));
     response.erase(0, line.size() + 1);
@@ -101,6 +108,8 @@ void examine_node(const runtime::Configuration& configuration, std::string respo
       report.note("node", "the node serves readers, but is not working as a validator");
     else if (first && line == "ready")
       report.ok("node", "the node is ready and making progress");
+    else if (line.starts_with(runtime::kNoMarginWarning))
+      report.note("network", line);
     else if (!line.empty())
       report.problem("node", line);
   }
@@ -162,20 +171,26 @@ void examine_genesis_layout(const runtime::Configuration& configuration, Genesis
 }
 
 /// Checks the node's key and genesis document, and also its store if the node is stopped. A running node checked its
-/// store at startup, and keeps changing it. Returns the genesis document, if it is usable.
-std::optional<GenesisDocument> examine_identity_and_store(const runtime::Configuration& configuration, bool running,
-                                                          Report& report) {
+/// store at startup, and keeps changing it. Returns the identity, if it is usable.
+std::optional<runtime::Identity> examine_identity_and_store(const runtime::Configuration& configuration, bool running,
+                                                            Report& report) {
   auto identity = runtime::read_identity(configuration);
   if (!identity) {
     report.problem("identity", identity.error().to_string());
     return std::nullopt;
   }
+  if (running &&
+      !runtime::check_key_tie(configuration, identity->genesis.chain_id, identity->key.public_key()).value_or(true))
+    report.note("identity",
+                "the key is not tied to the data folder yet, so the node might not notice a missing disk. Restart the "
+                "node. If this note stays, let the node write to " +
+                    runtime::key_ties_path(configuration).parent_path().string() + ".");
   examine_genesis_layout(configuration, identity->genesis, report);
   const std::string description = configuration.participant + ", key " + identity->key.public_key().hex() +
                                   ", network " + identity->genesis.chain_id.hex();
   if (running) {
     report.ok("identity", description);
-    return identity->genesis;
+    return *std::move(identity);
   }
   const auto [height, key_owner] = runtime::check_stopped_node(configuration, *identity, runtime::wall_now_ms());
   report.check("identity", key_owner ? "" : key_owner.error().to_string(), description);
@@ -185,7 +200,27 @@ std::optional<GenesisDocument> examine_identity_and_store(const runtime::Configu
   }
   report.ok("store", *height ? "the store belongs to this network, and is at height " + std::to_string((*height)->value)
                              : std::string("there is no store yet; the node creates it when it starts"));
-  return identity->genesis;
+  return *std::move(identity);
+}
+
+/// Returns the address at which the node's log tells peers to connect, or an empty string if it has no validator there.
+std::string registered_address(const runtime::Configuration& configuration) {
+  const auto query = [&configuration](const GenesisDocument&, const storage::Snapshot& state) {
+    return ledger::voting_set(state).addresses[configuration.participant];
+  };
+  return runtime::backup::query_stored_state(configuration, query).value_or("");
+}
+
+/// A node also works without an inbound port, so nothing else would reveal an address that a move has left behind.
+void examine_address(const std::string& address, const runtime::Identity& identity, Report& report) {
+  const auto key = net::OneShotClient(identity.genesis.chain_id, node_software()).key_at(address);
+  if (key == identity.key.public_key())
+    return report.ok("address", "this node answers at its registered address, " + address);
+  report.note("address",
+              absl::StrCat(key ? "another node key answers" : "this machine cannot reach the node",
+                           " at its registered address, ", address,
+                           ". If the node has moved, run `kimberlite node set-address`. Otherwise check that "
+                           "peers can connect, unless your firewall is meant to prevent that."));
 }
 
 /// Returns the participant's record of viewing keys from the running node. Its serial number is 0 if there is none.
@@ -303,17 +338,21 @@ void examine_backups(const runtime::Configuration& configuration, Report& report
 
 bool run_doctor(const std::filesystem::path& file, const runtime::Configuration& configuration) {
   Report report;
-  // This call forks, so it comes first.
+  // These two calls fork, so they come first.
+  const std::string address = registered_address(configuration);
   const auto documents = runtime::backup::list_own_documents(configuration);
   const LocalResponse readiness = fetch_from_node(configuration, "/readyz");
   const std::string& node_response = readiness.body;
   examine_permissions(file, configuration, report);
   const bool running = !node_response.empty();
-  const auto genesis = examine_identity_and_store(configuration, running, report);
-  if (genesis) examine_viewing_keys(configuration, *genesis, running, readiness.status == http::status::ok, report);
-  examine_private_data({configuration.data_dir, configuration.viewing_keys_dir, genesis ? genesis->chain_id : Digest{}},
-                       report);
-  if (genesis) examine_documents(configuration, documents, report);
+  const auto identity = examine_identity_and_store(configuration, running, report);
+  if (identity && running && !address.empty()) examine_address(address, *identity, report);
+  if (identity)
+    examine_viewing_keys(configuration, identity->genesis, running, readiness.status == http::status::ok, report);
+  examine_private_data(
+      {configuration.data_dir, configuration.viewing_keys_dir, identity ? identity->genesis.chain_id : Digest{}},
+      report);
+  if (identity) examine_documents(configuration, documents, report);
   examine_backups(configuration, report);
   report.check("clock", clock_warning(), "the system clock is synchronized");
   examine_disk(configuration, report);

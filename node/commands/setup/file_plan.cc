@@ -79,7 +79,7 @@ Result<GenesisDocument> choose_genesis(const Request& request, const runtime::Co
                            is_installed ? configuration.genesis_file.string() : "that of the backup",
                            differs_in_layout ? " in its line ends" : "", ", and a node cannot change its network"),
               "Compare their fingerprints with `kimberlite network check`. Delete this one if it is wrong, or else see "
-              "\"Start again\" in manual/operations/setup.md.");
+              "\"Start again\" in manual/operations/recover.md.");
 }
 
 /// Listens where the genesis document tells the peers to connect.

@@ -85,14 +85,19 @@ class StepRunner {
 void print_registration(const SecretKey& key, const Plan& plan) {
   const std::string& code = plan.configuration.participant;
   const std::string proof = node_key_proof(key, code);
-  std::cout << "public key " << key.public_key().hex() << "\nproof " << proof << '\n'
-            << (plan.creates_key ? "The node cannot vote until this key is registered. Run"
-                                 : "If this key is in your offer, the node votes once you are admitted. Otherwise, "
-                                   "unless you have registered it, run")
-            << " this where your root key is:\n  kimberlite node register " << key.public_key().hex() << " --proof "
-            << proof << " --as " << code
-            << " --node OTHER_NODE:7200 --tls system\nName another participant's node, and in --tls the authority of "
-               "its certificate, if it has one. If your node's address is new, add --node-address HOST:PORT.\n";
+  // This machine cannot tell whether the node has moved, so the command always states the address.
+  std::cout
+      << "public key " << key.public_key().hex() << "\nproof " << proof << '\n'
+      << (plan.creates_key ? "The node cannot vote until this key is registered. Run"
+                           : "If this key is in your offer, the node votes once you are admitted. Otherwise, "
+                             "unless you have registered it, run")
+      << " this where your root key is:\n  kimberlite node register " << key.public_key().hex() << " --proof " << proof
+      << " --as " << code
+      << " --node-address HOST:PORT --node OTHER_NODE:7200 --tls system\nFor HOST:PORT, write where peers reach this "
+         "node, which listens at "
+      << plan.configuration.listen_peer
+      << ". Name another participant's node, and in --tls the authority of its certificate. Leave out --tls if that "
+         "node has none.\n";
 }
 
 void print_next_steps(const Request& request, const Plan& plan) {

@@ -31,7 +31,7 @@ namespace {
 /// How long connected peers may offer no snapshot before the node executes the log instead. It leaves time for a thin
 /// link, and for finding validators with new keys. Faulty peers can only make the node take the slower way.
 constexpr int kSecondsWithoutOfferMax = 60;
-/// The same limit if most validators are connected, and their logs are so short that little is lost by executing them.
+/// The same limit if the connected peers' logs are so short that little is lost by executing them.
 constexpr int kShortLogSecondsWithoutOfferMax = 5;
 constexpr std::uint64_t kShortLogBlocksMax = 10'000;
 
@@ -121,7 +121,7 @@ class SnapshotBootstrap {
 
   void give_up_without_offer() {
     seconds_without_offer_ = connected_.empty() || sync_.can_expect_snapshot() ? 0 : seconds_without_offer_ + 1;
-    const bool is_short = peer_height_ < kShortLogBlocksMax && 2 * connected_.size() > membership_.validators().size();
+    const bool is_short = peer_height_ < kShortLogBlocksMax;
     if (seconds_without_offer_ >= (is_short ? kShortLogSecondsWithoutOfferMax : kSecondsWithoutOfferMax)) {
       log_event(Level::kInfo, "snapshot_sync_skipped",
                 {{"why", "no peer supplies a snapshot, so the node executes the log from the genesis document"}});

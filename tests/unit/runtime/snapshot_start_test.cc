@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <chrono>
 #include <filesystem>
 
 #include "node/runtime/daemon/node.h"
@@ -74,6 +75,15 @@ TEST(SnapshotStart, ANodeFindsTheNewKeysOfThePeersThatHaveASnapshot) {
   network.start("IN");
   EXPECT_TRUE(network.wait_equal(network.node("AE").snapshot()->tip().height.value));
   EXPECT_TRUE(network.wait_votes("IN"));
+}
+
+// After a disaster, a single peer may be left. The limit only tells the node's two waits apart.
+TEST(SnapshotStart, ANodeOfASmallNetworkDoesNotWaitForASnapshot) {
+  TestNetwork network(kFour);
+  network.start("BW");
+  const auto began = std::chrono::steady_clock::now();
+  ASSERT_TRUE(make_store_from_snapshot(network.configuration("IN"), node_software()));
+  EXPECT_LT(std::chrono::steady_clock::now() - began, std::chrono::seconds(59));
 }
 
 }  // namespace
