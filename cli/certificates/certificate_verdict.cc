@@ -3,6 +3,7 @@
 #include <ostream>
 
 #include "node/facts/verdicts/published_contacts.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/printable.h"
 #include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
@@ -17,7 +18,7 @@ void print_verdict(std::ostream& out, const facts::CertificateAssessment& assess
     if (assessment.headline() == v1::PAPER_VERDICT_CONCERNS) title += ", BUT WITH CONCERNS";
     if (assessment.headline() == v1::PAPER_VERDICT_PARTLY_CHECKED) title += ", BUT NOT FULLY CHECKED";
   }
-  out << title << ": " << facts::fill_placeholders(assessment.text, assessment) << ' '
+  out << title << ": " << facts::explanation_of(assessment) << ' '
       << facts::fill_placeholders(words.order(), assessment) << '\n';
   if (assessment.revision > 1 || assessment.of_revision == v1::PAPER_VERDICT_ALTERED)
     out << "The current revision is " << assessment.revision << ". A printed copy that shows none is revision 1.\n";
@@ -48,12 +49,16 @@ boost::json::object to_json(const facts::CertificateAssessment& assessment) {
       {"verdict", value_name(*v1::PaperVerdict_descriptor()->FindValueByNumber(assessment.verdict))},
       {"headline", value_name(*v1::PaperVerdict_descriptor()->FindValueByNumber(assessment.headline()))},
       {"title", words.title()},
-      {"text", facts::fill_placeholders(assessment.text, assessment)},
+      {"text", facts::explanation_of(assessment)},
       {"order", facts::fill_placeholders(words.order(), assessment)}};
   facts::add_to_json(assessment.concerns, verdict);
   if (assessment.revision > 1) verdict["revision"] = assessment.revision;
   if (assessment.of_revision)
     verdict["copy"] = value_name(*v1::PaperVerdict_descriptor()->FindValueByNumber(*assessment.of_revision));
+  if (assessment.last_known) {
+    verdict["last_known"] = value_name(*v1::PaperVerdict_descriptor()->FindValueByNumber(*assessment.last_known));
+    verdict["as_of"] = format_time(assessment.at);
+  }
   if (assessment.issuer_contact) verdict["issuer"] = message_to_json(*assessment.issuer_contact);
   if (assessment.contact_to_call) verdict["call"] = message_to_json(*assessment.contact_to_call);
   return verdict;

@@ -155,10 +155,10 @@ using Assessment = std::optional<facts::CertificateAssessment>;
 Error missing_record_error(const Context& context, const ClientConfig& config, const std::string& key,
                            std::uint64_t height, const Assessment& assessment) {
   const v1::PaperVerdict verdict = assessment ? assessment->verdict : v1::PAPER_VERDICT_UNSPECIFIED;
-  const std::string explanation = assessment ? facts::fill_placeholders(assessment->text, *assessment) : "";
+  const std::string explanation = assessment ? facts::explanation_of(*assessment) : "";
   if (verdict == v1::PAPER_VERDICT_CANNOT_TELL)
     return {Reason::UNAVAILABLE, key, explanation + " The certificate may be newer than its data",
-            "Try again later, or choose another node with --node."};
+            facts::verdict_texts(verdict).order()};
   const bool is_unconnected = verdict == v1::PAPER_VERDICT_NOT_CONNECTED;
   const std::string issuer = assessment ? describe_issuer_contact(*assessment) : "";
   return {Reason::NOT_FOUND, key, "the ledger has no such record as of block " + std::to_string(height),

@@ -64,8 +64,8 @@ foreach(script IN ITEMS
     alerts connect cutting_centre few_governments founding line_ends localnet peers proven_totals recorded_trade safeguards
     sample token concerns/agreement keys/card keys/proven_keys keys/theft keys/viewing_keys
     operations/backup operations/backup_options operations/generated_client operations/later_peer operations/locked_office
-    operations/mirror operations/monitor operations/reload operations/setup_command operations/web_proxy
-    private_data/losses private_data/mishaps reading/workbook
+    operations/mirror operations/monitor operations/outage operations/reload operations/setup_command
+    operations/web_proxy private_data/losses private_data/mishaps reading/workbook
     submitting/company_names submitting/corrections submitting/paper_history submitting/restrictions
     submitting/ways_in submitting/weekly_import)
   kimberlite_script_test(${script})

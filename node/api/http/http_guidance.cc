@@ -235,7 +235,7 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
   row.add("verdict", name_of(assessment.verdict));
   row.add("colour", absl::AsciiStrToLower(v1::VerdictOption::Colour_Name(words.colour())));
   row.add("title", words.title());
-  row.add("text", facts::fill_placeholders(assessment.text, assessment));
+  row.add("text", facts::explanation_of(assessment));
   row.add("order", facts::fill_placeholders(words.order(), assessment));
   row.add("participant", assessment.party);
   row.add("office", assessment.signer);
@@ -261,6 +261,10 @@ Result<CheckResult> check_certificate(const HttpBackend& backend, const access::
   if (std::string later = facts::supplement_date(certificate); !later.empty())
     row.add("supplement_date", std::move(later));
   row.add("not_examined", absl::StrJoin(facts::unexamined_names(assessment.concerns), " "));
+  if (assessment.last_known) {
+    row.add("last_known", name_of(*assessment.last_known));
+    row.add("last_known_title", facts::verdict_texts(*assessment.last_known).title());
+  }
   return CheckResult{std::move(row).take(), assessment.concerns, changes_for(reader, state, revisions, check)};
 }
 

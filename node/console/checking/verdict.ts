@@ -10,6 +10,7 @@ export interface Verdict extends Omit<VerdictWords, 'crosses'> {
   who: string;
   day: string;
   asOf: string;
+  lastKnown?: string;  ///< the sentence with the result at `asOf`, if the node cannot tell the current one
 }
 
 type Known = Map<string, string>;
@@ -26,6 +27,13 @@ function textOf({verdict, day: date, copy, text_words: text}: Row<'check'>): str
   return verdict === 'altered' && copy === verdict ? translate('copy_unknown') : String(text);
 }
 
+function lastKnownOf({last_known: known, last_known_title: title, as_of: asOf}: Row<'check'>): string {
+  if (!known) return '';
+  const time = moment(String(asOf));
+  return known === 'not_issued' ? translate('last_known_absent', {time}) :
+                                  translate('last_known', {time, title: translateSchemaText(String(title))});
+}
+
 /// Converts a /v1/check row to a verdict. `known` maps participant codes to names.
 export function verdictOf(row: Row<'check'>, known: Known): Verdict {
   return {
@@ -36,7 +44,8 @@ export function verdictOf(row: Row<'check'>, known: Known): Verdict {
     order: String(row['order_words']),
     who: officeOf(row, known),
     day: day(row['day']),
-    asOf: String(row['as_of'])
+    asOf: String(row['as_of']),
+    lastKnown: lastKnownOf(row)
   };
 }
 
@@ -82,6 +91,8 @@ export function showVerdict(verdict: Verdict, ...more: Child[]): HTMLElement {
   return h(
       'div', {class: `verdict ${verdict.colour}`, role: verdict.colour === 'red' ? 'alert' : 'status'},
       h('strong', {}, mark, translateSchemaText(verdict.title)), h('p', {class: 'order'}, filled(verdict.order)),
-      h('p', {}, filled(verdict.text)), more,
-      verdict.asOf ? h('p', {}, h('small', {}, translate('as_of', {time: moment(verdict.asOf)}))) : null);
+      h('p', {}, filled(verdict.text)), verdict.lastKnown ? h('p', {}, verdict.lastKnown) : null, more,
+      verdict.asOf && !verdict.lastKnown ?
+          h('p', {}, h('small', {}, translate('as_of', {time: moment(verdict.asOf)}))) :
+          null);
 }

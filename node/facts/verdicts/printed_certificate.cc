@@ -86,15 +86,19 @@ int severity_of(v1::PaperVerdict verdict) {
   return v1::PaperVerdict_descriptor()->FindValueByNumber(verdict)->index();
 }
 
+/// Replaces the verdict and its text, and keeps what was found out besides.
+void replace_verdict(CertificateAssessment& assessment, CertificateAssessment other) {
+  other.receipt = std::move(assessment.receipt);
+  other.concerns = std::move(assessment.concerns);
+  other.revision = assessment.revision;
+  other.issuer_contact = std::move(assessment.issuer_contact);
+  other.of_weight = assessment.of_weight;
+  other.of_revision = assessment.of_revision;
+  assessment = std::move(other);
+}
+
 void keep_worse(CertificateAssessment& worst, CertificateAssessment other) {
-  if (severity_of(other.verdict) <= severity_of(worst.verdict)) return;
-  other.receipt = std::move(worst.receipt);
-  other.concerns = std::move(worst.concerns);
-  other.revision = worst.revision;
-  other.issuer_contact = std::move(worst.issuer_contact);
-  other.of_weight = worst.of_weight;
-  other.of_revision = worst.of_revision;
-  worst = std::move(other);
+  if (severity_of(other.verdict) > severity_of(worst.verdict)) replace_verdict(worst, std::move(other));
 }
 
 /// The verdicts of the concerns. Every other stop belongs to a state whose own verdict stops the goods.
@@ -202,25 +206,34 @@ void compare_with_print(const Revisions& revisions, const PrintedCertificate& pr
   worst.of_weight = of_weight;
 }
 
+/// Returns the verdict of a node that may be behind. `known` is what its state says at the ledger time `now`.
+CertificateAssessment cannot_tell(TimeMs now, v1::PaperVerdict known) {
+  CertificateAssessment result = make_assessment(v1::PAPER_VERDICT_CANNOT_TELL);
+  result.at = now;
+  // Before the first block, the ledger has no date.
+  if (now.value == 0)
+    result.text = "This node has received no updates yet.";
+  else if (known != v1::PAPER_VERDICT_CANNOT_TELL)
+    result.last_known = known;
+  return result;
+}
+
 /// Returns the verdict without contacts. `found` is the result of find_checked_certificate().
 CertificateAssessment assess_found(const StateReader& state, TimeMs block_time, const PrintedCertificate& printed,
                                    const std::optional<v1::CertificateRecord>& found) {
   const TimeMs now = ledger::ledger_time(state, block_time);
-  CertificateAssessment inconclusive = make_assessment(v1::PAPER_VERDICT_CANNOT_TELL);
-  inconclusive.at = now;
-  // Before the first block, the ledger has no date.
-  if (now.value == 0) inconclusive.text = "This node has received no updates yet.";
   if (!found) {
-    CertificateAssessment result =
-        printed.is_state_current ? assess_unknown_number(state, now, printed.number) : inconclusive;
+    CertificateAssessment result = assess_unknown_number(state, now, printed.number);
+    if (!printed.is_state_current) result = cannot_tell(now, result.verdict);
     for (const std::string& spelling : spellings_of_id(state, printed.number))
       if (result.concerns.list.empty()) result.concerns = Assessor(state, now, printed.audience).of_id(spelling);
     return result;
   }
   CertificateAssessment worst = assess_current_print(state, now, *found, printed.audience);
   if (!printed.revision) ask_for_revision(worst);
-  if (!printed.is_state_current) keep_worse(worst, std::move(inconclusive));
   if (printed.revision || printed.stated_centicarats) compare_with_print(Revisions(state, *found), printed, worst);
+  if (!printed.is_state_current && severity_of(worst.verdict) <= severity_of(v1::PAPER_VERDICT_CANNOT_TELL))
+    replace_verdict(worst, cannot_tell(now, worst.headline()));
   return worst;
 }
 
@@ -302,6 +315,16 @@ std::string fill_placeholders(std::string_view text, const CertificateAssessment
   fill("{who}", assessment.signer);
   fill("{day}", assessment.at.value == 0 ? "" : format_date(day_of(assessment.at)));
   return sentence;
+}
+
+std::string explanation_of(const CertificateAssessment& assessment) {
+  std::string text = fill_placeholders(assessment.text, assessment);
+  if (!assessment.last_known) return text;
+  const std::string time = format_time(assessment.at);
+  // The certificate may have been issued on paper since, so the words for a forgery would mislead.
+  if (assessment.last_known == v1::PAPER_VERDICT_NOT_ISSUED)
+    return text + " At " + time + ", the ledger had no certificate with this number.";
+  return text + " Last known result, at " + time + ": " + verdict_texts(*assessment.last_known).title() + ".";
 }
 
 }  // namespace kimberlite::facts

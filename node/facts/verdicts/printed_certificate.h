@@ -40,6 +40,8 @@ struct CertificateAssessment {
   std::optional<v1::PaperVerdict> of_weight = {};
   /// The verdict on the stated revision alone: that of Revisions::compare(), or CANNOT_TELL.
   std::optional<v1::PaperVerdict> of_revision = {};
+  /// With the verdict CANNOT_TELL, the headline that the node's state gave at the time `at`, if it gives one.
+  std::optional<v1::PaperVerdict> last_known = {};
 
   /// Returns the verdict whose title, colour and instruction people see. It is VALID only if everything was checked,
   /// and no check or stop is open.
@@ -85,6 +87,8 @@ CertificateAssessment assess_printed_certificate(const StateReader& state, TimeM
 
 /// Returns `text` with its placeholders filled in, such as "BW-AUTHORITY sent the goods on 2007-01-05."
 std::string fill_placeholders(std::string_view text, const CertificateAssessment& assessment);
+/// Returns the assessment's text with its placeholders filled in, followed by the last known result if there is one.
+std::string explanation_of(const CertificateAssessment& assessment);
 /// Returns the schema's colour, title and instruction for a verdict.
 const v1::VerdictOption& verdict_texts(v1::PaperVerdict verdict);
 

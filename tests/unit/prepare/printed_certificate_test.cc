@@ -210,6 +210,19 @@ TEST(PrintedCertificates, IsReportedAsNotIssuedOnlyFromCurrentState) {
   EXPECT_EQ(assess(world, "BW-0999999", {}, false).verdict, v1::PAPER_VERDICT_CANNOT_TELL);
 }
 
+TEST(PrintedCertificates, HasItsLastKnownResultInStaleState) {
+  World world(small_genesis(newest_supported_rules_version()));
+  const std::string shipped = certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);
+  const auto stale = assess(world, shipped, kWeight, false);
+  EXPECT_EQ(facts::verdict_texts(stale.headline()).colour(), v1::VerdictOption::GREY);
+  EXPECT_EQ(stale.of_weight, v1::PAPER_VERDICT_VALID);
+  EXPECT_TRUE(facts::explanation_of(stale).ends_with("at " + format_time(world.now()) + ": GENUINE AND VALID."));
+  EXPECT_TRUE(
+      facts::explanation_of(assess(world, "BW-0999999", {}, false)).ends_with("had no certificate with this number."));
+  EXPECT_FALSE(assess(world, shipped, kWeight + 1, false).last_known) << "a wrong weight is known for certain";
+  EXPECT_FALSE(assess(world, shipped).last_known);
+}
+
 TEST(PrintedCertificates, IsNotReportedAsValidFromStaleState) {
   World world(small_genesis(newest_supported_rules_version()));
   const std::string shipped = certificate_in(world, v1::CERTIFICATE_STATE_SHIPPED);

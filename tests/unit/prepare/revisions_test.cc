@@ -60,6 +60,7 @@ TEST_F(PrintedRevisions, ARedirectedCopyIsNeverValidByItsNumberAndWeight) {
   EXPECT_EQ(check(3).verdict, v1::PAPER_VERDICT_ALTERED);
   is_current_ = false;
   EXPECT_EQ(check(3, "", 2 * kWeight).verdict, v1::PAPER_VERDICT_CANNOT_TELL);
+  EXPECT_FALSE(check(3, "", 2 * kWeight).last_known) << "it would be the result for another revision";
 }
 
 TEST_F(PrintedRevisions, OnlyTheAppliedProposalOfARevisionCounts) {
