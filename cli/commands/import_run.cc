@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <filesystem>
+#include <functional>
 #include <iostream>
 #include <memory>
 #include <optional>
@@ -20,6 +21,7 @@
 #include "cli/home/files.h"
 #include "cli/home/token_key.h"
 #include "cli/import/admission_keys.h"
+#include "cli/import/discarded_envelopes.h"
 #include "cli/import/earlier_versions.h"
 #include "cli/import/import_check.h"
 #include "cli/import/import_progress.h"
@@ -63,8 +65,9 @@ std::filesystem::path keys_folder(const Context& context) {
 
 /// Opens the journal that records which of the file's lines were submitted. For --check it is read-only. Lines that
 /// were accepted from an earlier version of the file are marked as accepted in it.
-Result<ImportJournal> open_journal(const Context& context, const ImportArguments& arguments, const ImportFile& file,
-                                   const GenesisDocument& genesis, std::uint32_t rules_version) {
+Result<ImportJournal> open_journal(const Context& context, const ClientConfig& config, const ImportArguments& arguments,
+                                   const ImportFile& file, const GenesisDocument& genesis,
+                                   std::uint32_t rules_version) {
   const std::string name =
       arguments.file == kStandardInput ? "standard input" : std::filesystem::path(arguments.file).filename().string();
   const auto path = ImportJournal::path_of(imports_folder(context), name, file.digest, genesis.chain_id);
@@ -79,8 +82,11 @@ Result<ImportJournal> open_journal(const Context& context, const ImportArguments
     TRY(journal->make_private());
     reviews.emplace(imported_reviews_folder(context.options.home), false);
   }
+  DiscardedEnvelopes discarded(config, genesis, context.timeout_ms());
+  const FindDiscarded find_discarded = std::bind_front(&DiscardedEnvelopes::among, &discarded);
+  TRY(journal->evict_discarded(find_discarded));
   TRY_ASSIGN(const auto before, carry_over_accepted(*journal, file, arguments.options.default_actor, genesis.chain_id,
-                                                    rules_version, reviews));
+                                                    rules_version, reviews, find_discarded));
   if (before.events > 0)
     context.err << "An earlier version of this file was imported as \"" << absl::StrJoin(before.files, "\", \"")
                 << "\". Events skipped because they are already on the ledger: " << format_count(before.events)
@@ -283,7 +289,7 @@ Result<ImportReport> run_check(const Context& context, ImportArguments arguments
   if (status->rules() > ledger::newest_supported_rules_version())
     return check_without_ledger(context, arguments, prepared, genesis,
                                 "this program does not support the network's rules version. Upgrade kimberlite.");
-  TRY_ASSIGN(auto journal, open_journal(context, arguments, prepared.file, *genesis, status->rules()));
+  TRY_ASSIGN(auto journal, open_journal(context, config, arguments, prepared.file, *genesis, status->rules()));
   NodeClient node(*responding_node, context.timeout_ms());
   DryRunLedger dry_run(node, *genesis, *status);
   arguments.options.pace = 0;
@@ -334,7 +340,7 @@ CommandResult send_import(const Context& context, const ImportArguments& argumen
   TRY_ASSIGN(const auto genesis, as_usage_error(load_home_genesis(context.options)));
   complete_lines(prepared.file, genesis, arguments.options.default_actor, context.options.home);
   TRY_ASSIGN(const auto status, status_for(context, config, prepared));
-  TRY_ASSIGN(auto journal, open_journal(context, arguments, prepared.file, genesis, status.rules()));
+  TRY_ASSIGN(auto journal, open_journal(context, config, arguments, prepared.file, genesis, status.rules()));
   Submitter submitter(config, context.timeout_ms(), context.timeout_ms() * kSubmitTimeoutFactor, context.err);
   ImportedNames names;
   ImportArguments sending = arguments;

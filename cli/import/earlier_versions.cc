@@ -89,11 +89,20 @@ bool mostly_in_file(const std::vector<AcceptedEvent>& events, std::map<Digest, s
   return 2 * found > events.size();
 }
 
+Result<void> drop_discarded(const FindDiscarded& find, std::multimap<Digest, AcceptedEvent>& events) {
+  std::vector<Verdict> accepted;
+  for (const auto& [identity, event] : events) accepted.push_back(event.entry.verdict.value());
+  TRY_ASSIGN(const std::set<Digest> discarded, find(accepted));
+  std::erase_if(events, [&](const auto& one) { return discarded.contains(one.second.entry.verdict.value().id); });
+  return {};
+}
+
 }  // namespace
 
 Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile& file,
                                         const std::string& default_actor, const Digest& chain_id,
-                                        std::uint32_t rules_version, const std::optional<ReviewTexts>& reviews) {
+                                        std::uint32_t rules_version, const std::optional<ReviewTexts>& reviews,
+                                        const FindDiscarded& find_discarded) {
   const auto can_carry_over = [&](const registers::ImportLine& line) {
     return line.event && !line.fault && !expects_refusal(line) && !prepare::is_reconciled(*line.event, rules_version);
   };
@@ -121,6 +130,7 @@ Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile
     for (const auto& event : events)
       if (envelopes.insert(event.entry.verdict->id).second) unclaimed.emplace(event.identity, event);
   }
+  if (find_discarded) TRY(drop_discarded(find_discarded, unclaimed));
   CarriedOver carried_over;
   for (const registers::ImportLine& line : file.lines) {
     if (!can_carry_over(line) || journal.find(line.number, ImportStep::kEvent) != nullptr) continue;

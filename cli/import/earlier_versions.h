@@ -29,12 +29,13 @@ struct CarriedOver {
 /// file counts as an earlier version if it has the same name, or if most of its accepted events are also in this file.
 /// Each accepted event matches at most one line. Skips lines that `journal` already has and lines that expect a
 /// refusal. On a network with confidential values, pass `reviews`. Events are then compared by the prices that the
-/// journals' seeds open, and by the saved texts of reviews.
+/// journals' seeds open, and by the saved texts of reviews. The events that `find_discarded` names count as unsent.
 ///
-/// Fails with BAD_REQUEST if a journal is corrupt, or with STORE_IO. REQUIRES: complete_lines() was called on the file,
-/// and assign_ids() was not.
+/// Fails with BAD_REQUEST if a journal is corrupt, with STORE_IO, or like `find_discarded`. REQUIRES: complete_lines()
+/// was called on the file, and assign_ids() was not.
 Result<CarriedOver> carry_over_accepted(ImportJournal& journal, const ImportFile& file,
                                         const std::string& default_actor, const Digest& chain_id,
-                                        std::uint32_t rules_version, const std::optional<ReviewTexts>& reviews = {});
+                                        std::uint32_t rules_version, const std::optional<ReviewTexts>& reviews = {},
+                                        const FindDiscarded& find_discarded = {});
 
 }  // namespace kimberlite::cli

@@ -238,6 +238,17 @@ Result<void> ImportJournal::check_stream() const {
   return {};
 }
 
+Result<void> ImportJournal::evict_discarded(const FindDiscarded& find) {
+  std::vector<Verdict> accepted;
+  for (const auto& [step, entry] : entries_)
+    if (entry.verdict && !entry.verdict->refusal) accepted.push_back(*entry.verdict);
+  TRY_ASSIGN(const std::set<Digest> discarded, find(accepted));
+  std::erase_if(entries_, [&](const Entries::value_type& one) {
+    return one.second.verdict && discarded.contains(one.second.verdict->id);
+  });
+  return {};
+}
+
 void ImportJournal::evict(std::uint64_t line, bool with_shipment) {
   entries_.erase(entries_.lower_bound({line, ImportStep{}}), entries_.lower_bound({line, ImportStep::kShipment}));
   if (with_shipment) entries_.erase({line, ImportStep::kShipment});

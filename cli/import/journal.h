@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -29,6 +30,9 @@ enum class ImportStep { kRecord, kAcknowledgement, kEvent, kAttestation, kShipme
 
 /// Returns the name under which journals store the step. Envelope nonces derive from it.
 std::string_view step_name(ImportStep step);
+
+/// Returns the ids of those accepted envelopes that the ledger has lost (DiscardedEnvelopes).
+using FindDiscarded = std::function<Result<std::set<Digest>>(const std::vector<Verdict>& accepted)>;
 
 class ImportJournal {
  public:
@@ -84,6 +88,9 @@ class ImportJournal {
   /// Makes all recorded envelopes survive a power cut, with one sync for all that are new. Verdicts survive only a
   /// crash of this process, because a node repeats a lost one. Fails with STORE_IO.
   Result<void> flush();
+  /// Drops the entries of discarded envelopes from memory, so that they count as unsent. Fails with the error of
+  /// `find`.
+  Result<void> evict_discarded(const FindDiscarded& find);
   /// Drops a finished line's entries from memory, with or without its shipment. Its records stay in the file.
   void evict(std::uint64_t line, bool with_shipment = true);
   /// Drops a line's entries from memory if another party than `party` signed one of them.
