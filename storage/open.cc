@@ -283,9 +283,10 @@ Result<PublishedState> open_for_reading(const std::filesystem::path& directory, 
   TRY(check_families(contents, directory));
   TRY_ASSIGN(const TipRecord record, read_tip(*database, directory, chain_id));
   TRY_ASSIGN(const std::optional<std::string> checkpoint, database->get({}, Family::kCertificates, kCheckpointKey));
+  TRY_ASSIGN(const std::optional<std::string> finalization, database->get({}, Family::kCertificates, kFinalizationKey));
   return PublishedState{
       std::make_shared<const DatabaseSnapshot>(database, std::make_shared<PageCache>(record.tip.height), record),
-      checkpoint.value_or("")};
+      checkpoint.value_or(""), finalization.value_or("")};
 }
 
 }  // namespace

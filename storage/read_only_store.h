@@ -21,6 +21,7 @@ Result<std::shared_ptr<const Snapshot>> open_read_only(const std::filesystem::pa
 struct PublishedState {
   std::shared_ptr<const Snapshot> snapshot;  ///< null if no store has been created
   std::string checkpoint;                    ///< empty if there is none; it may cover less than `snapshot`
+  std::string finalization;                  ///< as Store::finalization() returns it
 };
 /// Like open_read_only(), but a node may be writing to the store. If the node deletes a write-ahead log at that moment,
 /// the call can fail or return a log with a gap. The caller must therefore verify what it reads, and may try again.

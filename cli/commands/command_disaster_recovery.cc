@@ -36,6 +36,7 @@ struct RecoveryArguments {
   std::string party;       ///< the signing participant; empty to only show the proposal
   std::string superseded;  ///< --supersede: fingerprint of an earlier signed proposal that this one replaces
   LowerBoundPaths bounds;
+  LastResort last_resort{};
   bool dry_run{};
   bool yes{};
 };
@@ -66,6 +67,7 @@ Result<void> sign_proposal(const Context& context, const RecoveryArguments& opti
   if (plan.is_drill() && !options.dry_run)
     return fail(Reason::BAD_REQUEST, "--as", "this recovery proposal is from a drill and cannot be signed",
                 "Add --dry-run to check your root key without signing.");
+  TRY(check_may_sign(plan, party));
   const auto index = static_cast<std::uint32_t>(voter - voters.begin());
   Wallet wallet(std::filesystem::path(context.options.home) / "keys", context.err);
   TRY_ASSIGN(const auto root, wallet.root(party));
@@ -94,6 +96,7 @@ std::string closing_line(const RecoveryArguments& options, const RecoveryPlan& p
   const std::string file = printable(options.file);
   if (options.party.empty())
     return "Next: run `kimberlite network recovery " + file +
+           (plan.is_last_resort() ? std::string(" ") + kLastResortOption : "") +
            (plan.is_drill() ? " --as CODE --dry-run` to check your root key." : " --as CODE` to sign the proposal.");
   if (options.dry_run)
     return "Dry run: the root key of " + options.party + " can sign this proposal. Nothing was signed.";
@@ -103,17 +106,19 @@ std::string closing_line(const RecoveryArguments& options, const RecoveryPlan& p
 CommandResult review_and_sign_recovery(const Context& context, const RecoveryArguments& options) {
   TRY_ASSIGN(const auto genesis, as_usage_error(load_home_genesis(context.options)));
   TRY_ASSIGN(auto proposal, as_usage_error(read_proposal(options.file)));
-  auto plan = check_recovery_proposal(genesis, proposal);
+  // Anyone may read a last resort. Only a signer must accept it.
+  auto plan = check_recovery_proposal(genesis, proposal, LastResort::kAccepted);
   TRY(plan);
   if (!context.options.json) print_proposal(context.out, proposal, *plan);
   context.out.flush();
   TRY_ASSIGN(const auto bounds, check_lower_bounds(context, genesis, *plan, options.bounds));
-  if (!context.options.json) print_bounds(context.out, bounds);
+  if (!context.options.json) print_risks(context.out, *plan, bounds);
   context.out.flush();
   if (!options.party.empty()) {
+    TRY(check_recovery_proposal(genesis, proposal, options.last_resort));
     TRY(check_first_signature(context.options.home, *plan, options.superseded));
     TRY(as_usage_error(sign_proposal(context, options, *plan, proposal)));
-    plan = check_recovery_proposal(genesis, proposal);
+    plan = check_recovery_proposal(genesis, proposal, options.last_resort);
     TRY(plan);
   }
   context.print(proposal_to_json(proposal, *plan, bounds), '\n' + closing_line(options, *plan) + '\n');
@@ -149,6 +154,9 @@ void add_disaster_recovery_command(CLI::App& app, Context& context) {
                    "Sign even though you already signed the proposal with this fingerprint for the same epoch")
       ->type_name("FINGERPRINT")
       ->needs(party);
+  command->add_flag_callback(
+      kLastResortOption, [options] { options->last_resort = LastResort::kAccepted; },
+      "Sign a proposal with too few statements, and accept that the newest final events may be lost");
   command->add_flag("--dry-run", options->dry_run, "Run all checks and unlock the root key, but do not sign")
       ->needs(party);
   command->add_flag("-y,--yes", options->yes, "Do not prompt for confirmation");

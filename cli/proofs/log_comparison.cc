@@ -64,13 +64,21 @@ class FileComparer {
     return std::unexpected(*result_.error);
   }
 
+  /// Returns a sentence about the recovery that ended the file's epoch in the log, if there was one.
+  [[nodiscard]] std::string recovery_notice(const SignedLog& log) const {
+    const Epoch epoch = file_.proven.epoch;
+    if (std::ranges::find(log.epochs.recoveries, epoch, &Recovery::epoch) == log.epochs.recoveries.end()) return "";
+    return absl::StrCat("A disaster recovery ended epoch ", epoch.value,
+                        " of that log, and may have discarded what this file proves. ");
+  }
+
   std::unexpected<Error> conclude_fork(const Fork& fork, const std::string& subject) {
     const auto saved = save_fork(file_.genesis, fork, beside_);
     if (saved) result_.fork_file = saved->string();
     return conclude(
         Status::kFork, Reason::LOG_INCONSISTENT, "checkpoint",
         absl::StrCat(subject, " contradicts the log at ", result_.source, ", and validators' keys signed both"),
-        absl::StrCat("Do not trust this file. ",
+        absl::StrCat(recovery_notice(fork.longer), "Do not trust this file. ",
                      saved ? "Send the evidence " + result_.fork_file + " to the Chair."
                            : "The evidence could not be saved (" + saved.error().without_remedy() +
                                  "). Copy the file to another folder, and verify it there."));

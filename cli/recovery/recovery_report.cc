@@ -85,6 +85,21 @@ void print_next_validators(std::ostream& out, const RecoveryPlan& plan) {
   table.print(out);
 }
 
+void print_bounds(std::ostream& out, std::span<const LowerBound> bounds) {
+  if (bounds.empty()) {
+    out << "\nWARNING: the home folder has no proof, checkpoint or mirror, so only the recovery statements show "
+           "which blocks were final.\n"
+           "If you have one elsewhere, give it with --proof, --checkpoint or --mirror.\n";
+    return;
+  }
+  out << "\nThe recovery keeps all log entries that these files cover (verified by hash):\n";
+  Table table({">entries", "proof, checkpoint or mirror"});
+  for (const LowerBound& bound : bounds.first(std::min(bounds.size(), kBoundsListedMax)))
+    table.add({format_count(bound.checkpoint.size.value), bound.source});
+  table.print(out);
+  if (bounds.size() > kBoundsListedMax) out << "and " << bounds.size() - kBoundsListedMax << " more\n";
+}
+
 }  // namespace
 
 void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const RecoveryPlan& plan) {
@@ -108,19 +123,17 @@ void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const
   print_next_validators(out, plan);
 }
 
-void print_bounds(std::ostream& out, std::span<const LowerBound> bounds) {
-  if (bounds.empty()) {
-    out << "\nWARNING: the home folder has no proof, checkpoint or mirror, so only the recovery statements show that "
-           "no final block is lost.\n"
-           "If you have one elsewhere, give it with --proof, --checkpoint or --mirror.\n";
-    return;
-  }
-  out << "\nThe recovery keeps all log entries that these files cover (verified by hash):\n";
-  Table table({">entries", "proof, checkpoint or mirror"});
-  for (const LowerBound& bound : bounds.first(std::min(bounds.size(), kBoundsListedMax)))
-    table.add({format_count(bound.checkpoint.size.value), bound.source});
+void print_risks(std::ostream& out, const RecoveryPlan& plan, std::span<const LowerBound> bounds) {
+  print_bounds(out, bounds);
+  if (!plan.is_last_resort()) return;
+  out << '\n' << describe_possible_loss(plan) << "\nEpoch " << plan.last.epoch.value << " had these validators:\n";
+  Table table({"code", "node key"});
+  for (const Validator& validator : plan.voters().all()) table.add({validator.participant, validator.key.hex()});
   table.print(out);
-  if (bounds.size() > kBoundsListedMax) out << "and " << bounds.size() - kBoundsListedMax << " more\n";
+  out << "\nBy signing, you confirm that:\n"
+         "- These were the network's last validators, and you know of no root key that was replaced after that block.\n"
+         "- You have no newer proof, checkpoint, mirror or full backup than those that were checked above.\n"
+         "- Unless your node made a statement, no copy of it can ever run again with its old key.\n";
 }
 
 json::object proposal_to_json(const v1::RescueProposal& proposal, const RecoveryPlan& plan,
@@ -156,7 +169,9 @@ json::object proposal_to_json(const v1::RescueProposal& proposal, const Recovery
           {"statements", std::move(statements)},
           {"events", std::move(events)},
           {"lower_bounds", std::move(checked)},
-          {"drill", plan.is_drill()}};
+          {"drill", plan.is_drill()},
+          {"last_resort", plan.is_last_resort()},
+          {"unanswered", json::value_from(plan.unanswered())}};
 }
 
 std::string describe_recovery(const Recovery& recovery) {

@@ -17,9 +17,9 @@ namespace kimberlite::cli {
 /// for `proposal`.
 void print_proposal(std::ostream& out, const v1::RescueProposal& proposal, const RecoveryPlan& plan);
 /// Prints the proofs, checkpoints and mirrors whose log entries the recovery was checked to keep. Prints a warning if
-/// there are none.
-void print_bounds(std::ostream& out, std::span<const LowerBound> bounds);
-/// Returns the content of print_proposal and print_bounds as one JSON object.
+/// there are none. For a last resort, ends with what may be lost, and what a signature vouches for.
+void print_risks(std::ostream& out, const RecoveryPlan& plan, std::span<const LowerBound> bounds);
+/// Returns the content of print_proposal and print_risks as one JSON object.
 boost::json::object proposal_to_json(const v1::RescueProposal& proposal, const RecoveryPlan& plan,
                                      std::span<const LowerBound> bounds);
 

@@ -222,7 +222,8 @@ Result<void> run_restore(const std::string& file, const BackupArguments& argumen
   std::cout << "Restored the node, with a new node key in " << printable(configuration.key_file.string())
             << ".\npublic key " << restored.node_key.public_key().hex() << "\nproof "
             << node_key_proof(restored.node_key, configuration.participant)
-            << "\nNext: register that key with `kimberlite node register`, and start the node.\n";
+            << "\nNext: register that key with `kimberlite node register`, and start the node. If the node has moved, "
+               "add --node-address HOST:PORT.\n";
   return check_undamaged(contents, restored.damaged);
 }
 
@@ -279,8 +280,7 @@ Result<backup::Restored> restore_and_report(const backup::Backup& contents, cons
     warn_about_erasures(contents);
   if (!contents.manifest().omitted.empty())
     std::cout << "WARNING: NOT RESTORED: the parts that are marked OMITTED, unless their records are counted above. "
-                 "Keep your earlier backups, and see "
-                 "manual/operations/private-data.md.\n";
+                 "Keep your earlier backups, and run `kimberlited doctor`.\n";
   return restored;
 }
 

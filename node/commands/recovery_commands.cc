@@ -1,5 +1,6 @@
 #include "node/commands/recovery_commands.h"
 
+#include <absl/strings/str_cat.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -35,6 +36,7 @@ struct Arguments {
   std::string out;
   std::string fingerprint;
   LowerBoundPaths bounds;
+  LastResort last_resort{};
   bool new_key{};
   bool dry_run{};
   bool yes{};
@@ -163,7 +165,7 @@ Result<void> propose(const runtime::Configuration& configuration, const Argument
   std::optional<GenesisDocument> genesis;
   TRY(with_stopped_node(configuration, [&](const runtime::StoppedNode& node) -> Result<void> {
     genesis = node.genesis;
-    proposal = runtime::propose_recovery(node, runtime::wall_now_ms(), files);
+    proposal = runtime::propose_recovery(node, runtime::wall_now_ms(), files, arguments.last_resort);
     return proposal ? Result<void>() : std::unexpected(proposal.error());
   }));
   const RecoveryPlan& plan = proposal->plan;
@@ -178,11 +180,12 @@ Result<void> propose(const runtime::Configuration& configuration, const Argument
             << format_time(plan.newest_kept().time_ms) << ".\n";
   for (const LowerBound& bound : bounds)
     std::cout << "The recovery keeps all log entries covered by " << printable(bound.source) << ".\n";
+  if (plan.is_last_resort()) std::cout << describe_possible_loss(plan);
+  const std::string command = absl::StrCat("(kimberlite network recovery ", out, " --as CODE",
+                                           plan.is_last_resort() ? std::string(" ") + kLastResortOption : "");
   std::cout << "Wrote " << out << ". Next: each participant "
-            << (plan.is_drill()
-                    ? "checks this drill proposal (kimberlite network recovery " + out + " --as CODE --dry-run).\n"
-                    : "reviews and signs the proposal (kimberlite network recovery " + out +
-                          " --as CODE) and sends it back.\n");
+            << (plan.is_drill() ? "checks this drill proposal " + command + " --dry-run).\n"
+                                : "reviews and signs the proposal " + command + ") and sends it back.\n");
   return {};
 }
 
@@ -190,7 +193,7 @@ Result<void> carry_out(const runtime::Configuration& configuration, const Argume
   TRY_ASSIGN(const auto files, read_all(arguments.files, FileKind::kRecoveryProposal));
   Result<RecoveryPlan> plan;
   TRY(with_stopped_node(configuration, [&](const runtime::StoppedNode& node) -> Result<void> {
-    plan = runtime::apply_recovery(node, files, arguments.dry_run);
+    plan = runtime::apply_recovery(node, files, arguments.dry_run, arguments.last_resort);
     return plan ? Result<void>() : std::unexpected(plan.error());
   }));
   std::cout << "Epoch " << plan->last.epoch.value << (arguments.dry_run ? " would end" : " ended") << " with block "
@@ -198,6 +201,10 @@ Result<void> carry_out(const runtime::Configuration& configuration, const Argume
             << (arguments.dry_run
                     ? "Nothing was stored.\n"
                     : "Next: start this node and all other nodes. They fetch the recovery from this node.\n");
+  if (plan->is_last_resort())
+    std::cout << describe_possible_loss(*plan)
+              << "Keep this node's address, and send the proposal to all participants and observers. Then follow\n"
+                 "\"Enter what was lost\" in manual/operations/disaster-recovery.md.\n";
   if (!plan->last.is_recovery)
     std::cout << "The recovery needs a second round. The validators made that block before they were lost, so it\n"
                  "does not register the new nodes. When the surviving nodes are running again, repeat the procedure,\n"
@@ -282,6 +289,11 @@ void add_recovery_commands(CLI::App& app, std::string& configuration, std::funct
   store->add_option("FILES", arguments->files, "Signed copies of the recovery proposal")->required();
   store->add_flag("--dry-run", arguments->dry_run,
                   "Check the signatures and test that the recovery can be applied, but store nothing");
+
+  for (auto* command : {proposal, store})
+    command->add_flag_callback(
+        kLastResortOption, [arguments] { arguments->last_resort = LastResort::kAccepted; },
+        "Allow too few statements, and accept that the newest final events may be lost");
 
   add("dismiss", "Keep this node's log and clear the warning that a disaster recovery conflicts with it", dismiss)
       ->add_option("FINGERPRINT", arguments->fingerprint,

@@ -1,5 +1,8 @@
 #include "proto/recovery/disaster_recovery.h"
 
+#include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
+
 #include <algorithm>
 #include <bit>
 #include <functional>
@@ -10,6 +13,7 @@
 #include "kimberlite/v1/rescue.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "proto/base/assert.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/encoding.h"
 #include "proto/messages/schema.h"
 #include "proto/messages/strict.h"
@@ -137,12 +141,46 @@ Result<void> check_recovery_statements(const EndingEpoch& ending, const v1::Resc
     TRY(check_recovery_statement(ending, statement, proposal.rescue().certificate().view()));
     plan.statements.push_back(summarize_statement(statement, ending.voters[statement.validator()].participant));
   }
-  const std::size_t needed = recovery_threshold(ending.voters.size());
-  if (plan.statements.size() >= needed) return {};
-  return fail(Reason::NOT_ENOUGH_SIGNATURES, "testimonies",
-              "recovery statements from " + std::to_string(needed) + " of the " + std::to_string(ending.voters.size()) +
-                  " validators are required, but the proposal has only " + std::to_string(plan.statements.size()),
-              "With too few, the recovery could discard a final block. Collect statements from more surviving nodes.");
+  return {};
+}
+
+std::unexpected<Error> too_few_statements(const RecoveryPlan& plan) {
+  return fail(
+      Reason::NOT_ENOUGH_SIGNATURES, "testimonies",
+      absl::StrCat("recovery statements from ", recovery_threshold(plan.voters().size()), " of the ",
+                   plan.voters().size(), " validators are required, but the proposal has only ",
+                   plan.statements.size()),
+      absl::StrCat("With too few, the recovery could discard a final block. Collect statements from more surviving "
+                   "nodes. If there are none, follow \"As a last resort\" in manual/operations/disaster-recovery.md, "
+                   "and add ",
+                   kLastResortOption, " to accept that loss."));
+}
+
+/// A quorum signs, and each signer's old key has stopped voting. The other keys of the epoch then lack a quorum, just
+/// as after enough statements.
+Result<void> check_last_resort(const RecoveryPlan& plan) {
+  if (std::ranges::all_of(plan.statements, &RecoveryStatement::new_key))
+    return fail(Reason::NOT_ENOUGH_SIGNATURES, "testimonies",
+                "even a last resort needs a statement from one node that has voted, and still has its own disk",
+                "Add that node's statement. A network that has lost all such nodes cannot be recovered.");
+  if (!plan.last.is_recovery)
+    return fail(Reason::BAD_REQUEST, "blocks",
+                "the validators had already certified the last block of this epoch, so a later epoch may have run",
+                "A last resort cannot continue from there. Find a node that has reached the later epoch, or collect "
+                "enough statements.");
+  if (plan.recent_leaves.empty())
+    return fail(Reason::BAD_REQUEST, "recent", "a last resort needs the hashes of the newest log entries",
+                "Make the proposal again with this release.");
+  const std::vector<std::string> unanswered = plan.unanswered();
+  const std::size_t possible_signers = plan.voters().size() - unanswered.size();
+  if (possible_signers >= plan.voters().quorum_size()) return {};
+  return fail(
+      Reason::NOT_ENOUGH_SIGNATURES, "testimonies",
+      absl::StrCat("a last resort needs ", plan.voters().quorum_size(),
+                   " participants that have made a statement, or that replace or retire their node, but the "
+                   "proposal has only ",
+                   possible_signers),
+      "Add a statement, a registration or a retirement from more of these: " + absl::StrJoin(unanswered, ", ") + ".");
 }
 
 /// Checks the proposal's recent leaf hashes. They must lead to the log root in the last block's record, and they must
@@ -201,6 +239,7 @@ Result<void> check_root_signatures(const EndingEpoch& ending, const v1::RescuePr
                   "the recovery proposal is signed by a participant that was not a validator just before the recovery",
                   "Get a new copy of the proposal from its author.");
     const std::string& participant = ending.voters[each.validator()].participant;
+    TRY(check_may_sign(plan, participant));
     TRY_ASSIGN(const auto key,
                check_root_key(proposal.rescue().roots(static_cast<int>(each.validator())), participant, base));
     const auto signature = Signature::from_bytes(each.signature());
@@ -276,7 +315,42 @@ bool RecoveryPlan::is_drill() const {
   return std::ranges::any_of(statements, &RecoveryStatement::drill);
 }
 
-Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal) {
+bool RecoveryPlan::is_last_resort() const {
+  return statements.size() < recovery_threshold(voters().size());
+}
+
+std::vector<std::string> RecoveryPlan::unanswered() const {
+  std::vector<std::string> participants;
+  for (const Validator& validator : voters().all())
+    if (next.index_of(validator.key) &&
+        std::ranges::find(statements, validator.participant, &RecoveryStatement::participant) == statements.end())
+      participants.push_back(validator.participant);
+  return participants;
+}
+
+std::string describe_possible_loss(const RecoveryPlan& plan) {
+  const BlockHeader& kept = plan.newest_kept();
+  const std::vector<std::string> unanswered = plan.unanswered();
+  return absl::StrCat(
+      "LAST RESORT: the proposal has only ", plan.statements.size(), " of the ",
+      recovery_threshold(plan.voters().size()), " statements that a safe recovery needs.\nEvents after block ",
+      kept.height.value, " of ", format_time(kept.time_ms),
+      " may be lost, although nodes reported them as final.\nThat includes certificates, receipts, revoked "
+      "keys and measures.\n",
+      unanswered.empty() ? ""
+                         : "Did not answer: " + absl::StrJoin(unanswered, ", ") +
+                               ". Their nodes keep their keys, and may still have those events.\n");
+}
+
+Result<void> check_may_sign(const RecoveryPlan& plan, const std::string& participant) {
+  if (!plan.is_last_resort() || std::ranges::count(plan.unanswered(), participant) == 0) return {};
+  return fail(Reason::BAD_REQUEST, "signatures",
+              participant + " may not sign this last resort, because its node made no statement and keeps its key",
+              "Send a statement, a registration or a retirement to the proposer, and sign the new proposal.");
+}
+
+Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal,
+                                             LastResort last_resort) {
   const auto& links = proposal.epochs().links();
   TRY_ASSIGN(auto known, verify_epoch_chain(genesis, std::span<const v1::EpochLink* const>(
                                                          links.data(), static_cast<std::size_t>(links.size()))));
@@ -307,6 +381,8 @@ Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, con
   plan.base = expected.base;
   TRY(check_recent_hashes(proposal, plan));
   TRY(check_recovery_statements(ending, proposal, plan));
+  if (plan.is_last_resort())
+    TRY(last_resort == LastResort::kAccepted ? check_last_resort(plan) : too_few_statements(plan));
   TRY(check_root_signatures(ending, proposal, expected.base, plan));
   return plan;
 }

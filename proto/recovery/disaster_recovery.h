@@ -4,6 +4,7 @@
 // (kimberlite/v1/rescue.proto). Thread-safe: pure.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -106,12 +107,32 @@ struct RecoveryPlan {
   /// Returns true if any statement was made for practice, by a node that has not stopped voting. Such a proposal must
   /// not be signed or carried out.
   [[nodiscard]] bool is_drill() const;
+  /// Returns true if there are fewer statements than recovery_threshold, so that final blocks may be lost.
+  [[nodiscard]] bool is_last_resort() const;
+  /// Returns the validators' participants that made no statement, and whose node keys stay. Their nodes could go on
+  /// voting in the old epoch, so they may not sign a last resort.
+  [[nodiscard]] std::vector<std::string> unanswered() const;
 };
+
+/// Whether the operator accepts a recovery with too few statements. Only the tools enforce this, because statements
+/// never enter the log.
+enum class LastResort : std::uint8_t { kRefused, kAccepted };
+/// The option with which each command's operator accepts it.
+inline constexpr const char* kLastResortOption = "--last-resort";
+
+/// Returns the sentences that tell an operator what a last resort may lose. REQUIRES: plan.is_last_resort().
+std::string describe_possible_loss(const RecoveryPlan& plan);
 
 /// Verifies a recovery proposal and returns its content. It does not execute the proposed block, so it does not check
 /// the results of execution. Fails with WRONG_NETWORK, PROOF_INVALID, MALFORMED, NOT_ENOUGH_SIGNATURES (fewer
 /// statements than recovery_threshold), BAD_SIGNATURE, or an error of verify_epoch_chain.
-Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal);
+///
+/// An accepted last resort needs only one statement, from a node that has voted. It must create its own last block, and
+/// may be signed by no participant in unanswered(). Otherwise it fails with NOT_ENOUGH_SIGNATURES or BAD_REQUEST.
+Result<RecoveryPlan> check_recovery_proposal(const GenesisDocument& genesis, const v1::RescueProposal& proposal,
+                                             LastResort last_resort = LastResort::kRefused);
+/// Fails with BAD_REQUEST if the plan is a last resort that this participant may not sign.
+Result<void> check_may_sign(const RecoveryPlan& plan, const std::string& participant);
 
 /// Builds a certificate from the proposal's signatures, even if they are not yet a quorum. REQUIRES: `plan` is the
 /// result of check_recovery_proposal for this proposal.

@@ -9,6 +9,7 @@
 #include "proto/log/tile_path.h"
 #include "proto/messages/binary_file.h"
 #include "proto/messages/file_kind.h"
+#include "proto/recovery/newest_finalization.h"
 #include "proto/state/state_proof.h"
 
 namespace kimberlite {
@@ -34,7 +35,18 @@ Result<LowerBound> mirror_bound(const std::string& folder, const FileReader& rea
   if (!links && links.error().reason != Reason::NOT_FOUND) return std::unexpected(links.error());
   const auto epochs = verify_epoch_chain(genesis, links.value_or(""));
   if (!epochs) return unverified(folder, epochs.error());
-  return checkpoint_bound(folder, normalize_text_file(note), genesis, *epochs);
+  TRY_ASSIGN(auto bound, checkpoint_bound(folder, normalize_text_file(note), genesis, *epochs));
+  if (!epochs->closing_sizes.empty() && epochs->closing_sizes.back() > bound.checkpoint.size)
+    bound.later_blocks.push_back({epochs->closing_sizes.back(), epochs->last_closing_block});
+  const auto finalization = read(std::filesystem::path(folder) / kFinalizationFile);
+  if (!finalization && finalization.error().reason == Reason::NOT_FOUND) return bound;
+  TRY(finalization);
+  const auto newest = verify_newest_finalization(*finalization, genesis, *epochs);
+  if (!newest) return unverified(folder, newest.error());
+  if (newest->leaves.empty()) return bound;
+  TRY_ASSIGN(const BlockHeader header, decode_block_leaf(newest->leaves.back()));
+  bound.later_blocks.push_back({header.log_size(), newest->block});
+  return bound;
 }
 
 /// Returns the root of the first `size` leaves, if the untrusted reader `log` proves that they are a prefix of the
@@ -57,6 +69,25 @@ std::optional<Digest> prefix_root(const RecoveryPlan& plan, LogSize size, std::s
   }
   for (const Digest& leaf : std::span(plan.recent_leaves).first(size.value - range.size().value)) range.append(leaf);
   return range.root();
+}
+
+std::unexpected<Error> loses_blocks(const RecoveryPlan& plan, const std::string& source, LogSize size) {
+  const BlockHeader& kept = plan.newest_kept();
+  return fail(Reason::RECOVERY_LOSES_BLOCKS, source,
+              "this file or mirror shows a final log of " + std::to_string(size.value) +
+                  " entries, which the recovery does not fully include. The recovery keeps " +
+                  std::to_string(kept.log_size().value) + " entries, up to block " + std::to_string(kept.height.value) +
+                  " from " + format_time(kept.time_ms),
+              "Make a new proposal with a recovery statement from a node that has those blocks. If no node has them, "
+              "see \"Troubleshooting\" in manual/operations/disaster-recovery.md.");
+}
+
+/// A block that is older than the plan's hashes counts as kept.
+bool keeps_block(const RecoveryPlan& plan, const FinalRecord& record) {
+  if (record.log_size > plan.last.log_size()) return false;
+  const std::uint64_t newer = plan.last.log_size().value - record.log_size.value;
+  return newer >= plan.recent_leaves.size() ||
+         plan.recent_leaves[plan.recent_leaves.size() - 1 - newer] == record.block;
 }
 
 }  // namespace
@@ -90,14 +121,10 @@ Result<std::vector<LowerBound>> read_lower_bounds(const LowerBoundPaths& paths, 
 
 Result<void> check_lower_bound(const RecoveryPlan& plan, const LowerBound& bound, std::span<const NodeReader> logs) {
   const LogSize size = bound.checkpoint.size;
+  for (const FinalRecord& record : bound.later_blocks)
+    if (!keeps_block(plan, record)) return loses_blocks(plan, bound.source, record.log_size);
   if (size.value == 0) return {};
-  const BlockHeader& kept = plan.newest_kept();
-  const auto loses_blocks = fail(Reason::RECOVERY_LOSES_BLOCKS, bound.source,
-                                 "this file or mirror shows a final log of " + std::to_string(size.value) +
-                                     " entries, which the recovery does not fully include. The recovery keeps " +
-                                     std::to_string(kept.log_size().value) + " entries, up to block " +
-                                     std::to_string(kept.height.value) + " from " + format_time(kept.time_ms));
-  if (size > plan.last.log_size()) return loses_blocks;
+  if (size > plan.last.log_size()) return loses_blocks(plan, bound.source, size);
   if (plan.recent_leaves.empty())
     return fail(Reason::BAD_REQUEST, bound.source,
                 "the recovery proposal has no log hashes, so it cannot be checked against this file or mirror",
@@ -109,7 +136,7 @@ Result<void> check_lower_bound(const RecoveryPlan& plan, const LowerBound& bound
                 "hashes in the proposal",
                 "No node or mirror supplied the hashes in between. Connect to a surviving node, or give a recent "
                 "mirror of its log with --mirror.");
-  if (*root != bound.checkpoint.root) return loses_blocks;
+  if (*root != bound.checkpoint.root) return loses_blocks(plan, bound.source, size);
   return {};
 }
 

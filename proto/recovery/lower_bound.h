@@ -19,10 +19,18 @@
 
 namespace kimberlite {
 
+/// A block that a quorum has finalized.
+struct FinalRecord {
+  LogSize log_size;  ///< the size of the log that ends with the block's record
+  Digest block;
+};
+
 /// A prefix of the log that is known to be final, because at least f + 1 validators signed its checkpoint.
 struct LowerBound {
   std::string source;  ///< the file or folder that it came from
   Checkpoint checkpoint;
+  /// What a mirror or backup proves beyond its checkpoint: the end of a later epoch, or a newer finalization.
+  std::vector<FinalRecord> later_blocks = {};
 };
 
 /// The files and folders from which lower bounds are read.

@@ -328,6 +328,7 @@ class Collector {
     };
     for (const TileId& tile : all_tiles(log.checkpoint.size)) TRY(add(tile.path()));
     if (!log.epoch_links.empty()) TRY(add(kEpochsFile));
+    if (log.newest) TRY(add(kFinalizationFile));
     TRY(writer_.add(folder / kGenesisFile, genesis.bytes));
     TRY(add(kCheckpointFile));
     manifest_.log_entries = log.checkpoint.size.value;

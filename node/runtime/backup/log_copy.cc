@@ -1,5 +1,6 @@
 #include "node/runtime/backup/log_copy.h"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <thread>
@@ -7,9 +8,11 @@
 
 #include "kimberlite/v1/consensus.pb.h"
 #include "kimberlite/v1/proof.pb.h"
+#include "kimberlite/v1/rescue.pb.h"
 #include "node/runtime/core/checkpoint_saver.h"
 #include "proto/base/assert.h"
 #include "proto/base/files.h"
+#include "proto/log/block.h"
 #include "proto/log/leaf_bundle.h"
 #include "proto/log/merkle_log.h"
 #include "proto/log/tile_path.h"
@@ -22,6 +25,10 @@ namespace kimberlite::runtime::backup {
 namespace {
 
 constexpr std::string_view kMirrorAdvice = "Use another copy, or repair a mirror by running `kimberlite mirror` again.";
+
+/// A checkpoint is at most a few blocks behind, unless the node is catching up.
+constexpr std::uint64_t kLeavesAfterCheckpointMax = kRecoveryFileLimits.repeated_max;
+constexpr std::size_t kBytesAfterCheckpointMax = 64UL * 1024 * 1024;
 
 Result<std::string> epoch_chain_of(const storage::Snapshot& state) {
   v1::EpochChain chain;
@@ -40,9 +47,30 @@ Result<storage::PublishedState> open_published_state(const std::filesystem::path
   return storage::open_while_running(directory, chain_id);
 }
 
+/// Fails with NOT_FOUND if the store has none, as during a catch-up. A recovery's certificate is in its epoch's link.
+Result<std::string> newest_finalization_of(const storage::PublishedState& state) {
+  const auto none = fail(Reason::NOT_FOUND, kFinalizationFile, "the store has no finalization of its newest block");
+  v1::NewestFinalization file;
+  v1::QuorumCertificate& votes = *file.mutable_certificate();
+  const storage::Tip& tip = state.snapshot->tip();
+  if (!votes.ParseFromString(state.finalization) || votes.block() != tip.block.view() || !votes.rescue().empty())
+    return none;
+  const LogSize covered = claimed_log_size(state.checkpoint);
+  if (covered < tip.log_size) {
+    const std::uint64_t count = tip.log_size.value - covered.value;
+    TRY_ASSIGN(const auto leaves,
+               state.snapshot->leaves(LogIndex{covered.value}, std::min(count, kLeavesAfterCheckpointMax),
+                                      kBytesAfterCheckpointMax));
+    if (leaves.size() < count) return none;
+    file.mutable_leaves()->Add(leaves.begin(), leaves.end());
+  }
+  return serialize_canonical(file);
+}
+
 Result<std::string> read_from_store(const storage::PublishedState& state, std::string_view path) {
   if (path == kCheckpointFile) return state.checkpoint;
   if (path == kEpochsFile) return epoch_chain_of(*state.snapshot);
+  if (path == kFinalizationFile) return newest_finalization_of(state);
   const auto tile = parse_tile_path("/" + std::string(path));
   KIMBERLITE_ASSERT(tile.has_value(), "every other file of a log is a tile");
   return tile->entries ? state.snapshot->entry_bundle(tile->index, tile->width)
@@ -56,6 +84,26 @@ Result<std::string> read_bundle(const LogFiles& files, const TileId& tile) {
   if (bytes || bytes.error().reason != Reason::NOT_FOUND) return bytes;
   if (auto full = files.read(tile.full_path())) return full;
   return fail(Reason::NOT_FOUND, bytes.error().field, "this file of the log is missing", kMirrorAdvice);
+}
+
+Result<std::optional<NewestFinalization>> read_newest_finalization(const LogFiles& files,
+                                                                   const GenesisDocument& genesis,
+                                                                   const EpochSets& epochs) {
+  const auto bytes = files.read(kFinalizationFile);
+  if (!bytes && bytes.error().reason == Reason::NOT_FOUND) return std::nullopt;
+  TRY(bytes);
+  auto newest = verify_newest_finalization(*bytes, genesis, epochs);
+  if (newest) return *std::move(newest);
+  return fail(newest.error().reason, (files.folder / kFinalizationFile).string(), newest.error().message);
+}
+
+/// Returns true if the log consists of `range`, and then of the entries that end with the finalized block. `last` is
+/// the hash of the last leaf in `range`.
+bool leads_to_finalization(CompactRange range, const Digest& last, const NewestFinalization& newest) {
+  if (newest.leaves.empty()) return last == newest.block;
+  for (std::size_t i = 0; i + 1 < newest.leaves.size(); ++i) range.append(leaf_hash(newest.leaves[i]));
+  const auto header = decode_block_leaf(newest.leaves.back());
+  return header && header->events_root == range.root();
 }
 
 }  // namespace
@@ -94,6 +142,7 @@ Result<LogCopy> verify_log_copy(LogFiles files, const GenesisDocument& genesis) 
   KIMBERLITE_ASSERT(chain.ParseFromString(links.value_or("")), "a verified epoch chain can be parsed");
   LogCopy copy{std::move(files), *std::move(note), std::move(bound.checkpoint), {}};
   for (const v1::EpochLink& link : chain.links()) copy.epoch_links.push_back(serialize_canonical(link));
+  TRY_ASSIGN(copy.newest, read_newest_finalization(copy.files, genesis, *epochs));
   TRY(read_entries(copy, [](std::string_view) { return Result<void>(); }));
   return copy;
 }
@@ -101,6 +150,7 @@ Result<LogCopy> verify_log_copy(LogFiles files, const GenesisDocument& genesis) 
 Result<void> read_entries(const LogCopy& copy, const std::function<Result<void>(std::string_view leaf)>& each) {
   const LogSize size = copy.checkpoint.size;
   CompactRange range;
+  Digest last;
   for (std::uint64_t index = 0; index < tile_count(size, 0); ++index) {
     const TileId tile = bundle_at(size, index);
     TRY_ASSIGN(const auto bytes, read_bundle(copy.files, tile));
@@ -108,13 +158,20 @@ Result<void> read_entries(const LogCopy& copy, const std::function<Result<void>(
     if (!bundle.fault.empty())
       return fail(Reason::PROOF_INVALID, (copy.files.folder / tile.path()).string(), bundle.fault, kMirrorAdvice);
     for (const std::string_view leaf : bundle.leaves) {
-      range.append(leaf_hash(leaf));
+      last = leaf_hash(leaf);
+      range.append(last);
       TRY(each(leaf));
     }
   }
-  if (range.root() == copy.checkpoint.root) return {};
-  return fail(Reason::PROOF_INVALID, copy.files.folder.string(),
-              "the entries of this log do not match its signed checkpoint", kMirrorAdvice);
+  if (range.root() != copy.checkpoint.root)
+    return fail(Reason::PROOF_INVALID, copy.files.folder.string(),
+                "the entries of this log do not match its signed checkpoint", kMirrorAdvice);
+  if (!copy.newest) return {};
+  if (!leads_to_finalization(std::move(range), last, *copy.newest))
+    return fail(Reason::PROOF_INVALID, (copy.files.folder / kFinalizationFile).string(),
+                "the file belongs to another copy of the log", "Use another copy.");
+  for (const std::string& leaf : copy.newest->leaves) TRY(each(leaf));
+  return {};
 }
 
 }  // namespace kimberlite::runtime::backup

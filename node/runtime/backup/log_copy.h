@@ -13,6 +13,7 @@
 #include "proto/base/error.h"
 #include "proto/genesis/genesis.h"
 #include "proto/log/checkpoint.h"
+#include "proto/recovery/newest_finalization.h"
 
 namespace kimberlite::runtime::backup {
 
@@ -38,15 +39,16 @@ struct LogCopy {
   std::string note;  ///< the signed checkpoint
   Checkpoint checkpoint;
   std::vector<std::string> epoch_links;  ///< serialised v1::EpochLink messages, from epoch 1 on
+  std::optional<NewestFinalization> newest = {};
 };
 
-/// Fails with NOT_FOUND if there is no checkpoint, or with the errors of verify_epoch_chain, verify_checkpoint and
-/// read_entries.
+/// Fails with NOT_FOUND if there is no checkpoint, or with the errors of verify_epoch_chain, verify_checkpoint,
+/// verify_newest_finalization and read_entries.
 Result<LogCopy> verify_log_copy(LogFiles files, const GenesisDocument& genesis);
 
-/// Passes each entry to the callback `each`, in order, and stops at its first error. Fails with NOT_FOUND or
-/// PROOF_INVALID if a file is missing or damaged. The entries are proven only once the call has succeeded, because the
-/// comparison with the checkpoint comes last.
+/// Passes each entry to the callback `each`, in order, up to the newest finalized block, and stops at its first error.
+/// Fails with NOT_FOUND or PROOF_INVALID if a file is missing or damaged. The entries are proven only once the call has
+/// succeeded, because the comparison with the checkpoint comes last.
 Result<void> read_entries(const LogCopy& copy, const std::function<Result<void>(std::string_view leaf)>& each);
 
 }  // namespace kimberlite::runtime::backup

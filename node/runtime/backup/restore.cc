@@ -106,7 +106,7 @@ std::unexpected<Error> machine_has_node(const std::filesystem::path& file, std::
               "this machine already has " + std::string(what) + ", so nothing was restored",
               "A whole backup can be restored only on a machine without a node. To restore the notes or the office "
               "records, use `kimberlited restore --only`. To replace a damaged store, use `kimberlited seed`. If the "
-              "node was set up by mistake, see \"Start again\" in manual/operations/setup.md.");
+              "node was set up by mistake, see \"Start again\" in manual/operations/recover.md.");
 }
 
 Result<void> check_no_node(const Configuration& configuration) {

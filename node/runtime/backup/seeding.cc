@@ -55,8 +55,8 @@ class LogExecutor {
     if (last.state->deferred()) TRY(Execution::complete(last, last.state->map_update()));
     std::vector<storage::FinalBlock> batch;
     for (const ExecutedPtr& block : blocks_) batch.push_back(to_final(*block));
-    // A copy of the log has finalizations only for the last blocks of epochs. The node gets the newest one from a peer.
-    std::string finalization;
+    // A mirror has finalizations only for the last blocks of epochs. The node then gets the newest one from a peer.
+    std::string finalization = copy_.newest && copy_.newest->block == last.digest ? copy_.newest->certificate : "";
     if (last.ref().closes_epoch) {
       TRY_ASSIGN(auto link, link_of(last));
       finalization = encode_certificate(finalization_of_link(link));

@@ -166,13 +166,13 @@ class RecoveryProposer {
         voting_(ledger::voting_set(*state_)),
         execution_(genesis_.chain_id, genesis_.validators.digest(), state_) {}
 
-  Result<RecoveryProposal> propose(TimeMs now, const std::vector<std::string>& files) {
+  Result<RecoveryProposal> propose(TimeMs now, const std::vector<std::string>& files, LastResort last_resort) {
     TRY(read(files));
     TRY(find_newest_certified_block());
     TRY_ASSIGN(auto last, find_or_build_closing_block(now));
     fill(*last);
     TRY(add_recent_hashes(last->header));
-    TRY_ASSIGN(auto plan, check_recovery_proposal(genesis_, proposal_));
+    TRY_ASSIGN(auto plan, check_recovery_proposal(genesis_, proposal_, last_resort));
     return RecoveryProposal{serialize_canonical(proposal_), std::move(plan)};
   }
 
@@ -362,7 +362,8 @@ Result<void> check_signers(const RecoveryPlan& plan) {
   if (plan.signed_by.size() >= plan.voters().quorum_size()) return {};
   std::string missing;
   for (const Validator& validator : plan.voters().all())
-    if (std::ranges::find(plan.signed_by, validator.participant) == plan.signed_by.end())
+    if (std::ranges::find(plan.signed_by, validator.participant) == plan.signed_by.end() &&
+        check_may_sign(plan, validator.participant))
       missing += " " + validator.participant;
   return fail(Reason::NOT_ENOUGH_SIGNATURES, "signatures",
               "the proposal has signatures from " + std::to_string(plan.signed_by.size()) + " root keys, but " +
@@ -429,13 +430,15 @@ Result<Statement> make_recovery_statement(const StoppedNode& node, const Stateme
                    std::max(ledger::newest_rules(*state).number(), kFirstRulesVersion)};
 }
 
-Result<RecoveryProposal> propose_recovery(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files) {
-  return RecoveryProposer(node).propose(now, files);
+Result<RecoveryProposal> propose_recovery(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files,
+                                          LastResort last_resort) {
+  return RecoveryProposer(node).propose(now, files, last_resort);
 }
 
-Result<RecoveryPlan> apply_recovery(const StoppedNode& node, const std::vector<std::string>& proposals, bool dry_run) {
+Result<RecoveryPlan> apply_recovery(const StoppedNode& node, const std::vector<std::string>& proposals, bool dry_run,
+                                    LastResort last_resort) {
   TRY_ASSIGN(const auto proposal, merge(proposals));
-  auto plan = check_recovery_proposal(node.genesis, proposal);
+  auto plan = check_recovery_proposal(node.genesis, proposal, last_resort);
   if (!plan) return plan;
   if (plan->is_drill())
     return refuse("testimonies", "this proposal is from a drill, and cannot be carried out",

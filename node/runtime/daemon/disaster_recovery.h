@@ -7,6 +7,8 @@
 // - At least one statement shows the newest final block, or a block that extends it.
 // - The epoch has no quorum left, even if the lost nodes return. Each node that made a statement has written a fence
 //   record into its vote journal, which stops it from voting in that epoch.
+//
+// A last resort gives up the first guarantee, and takes the signers' word for the second (check_recovery_proposal).
 #pragma once
 
 #include <string>
@@ -63,13 +65,15 @@ struct RecoveryProposal {
 /// Builds the block that ends the epoch. Each entry of `files` holds either a recovery statement, or a signed envelope
 /// that registers or retires nodes. Fails with BAD_REQUEST, with the errors of check_recovery_proposal, or with the
 /// rejection reason of an envelope.
-Result<RecoveryProposal> propose_recovery(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files);
+Result<RecoveryProposal> propose_recovery(const StoppedNode& node, TimeMs now, const std::vector<std::string>& files,
+                                          LastResort last_resort = LastResort::kRefused);
 
 /// Stores the recovery block that a quorum of root keys signed. If `dry_run` is set, runs all checks but stores
 /// nothing. `proposals` are copies of one proposal, each with some of the signatures.
 ///
 /// Fails with BAD_REQUEST, with the errors of `check_recovery_proposal`, with NOT_ENOUGH_SIGNATURES (naming the missing
 /// participants), or with RECOVERY_LOSES_BLOCKS if this node's final log contradicts the proposal.
-Result<RecoveryPlan> apply_recovery(const StoppedNode& node, const std::vector<std::string>& proposals, bool dry_run);
+Result<RecoveryPlan> apply_recovery(const StoppedNode& node, const std::vector<std::string>& proposals, bool dry_run,
+                                    LastResort last_resort = LastResort::kRefused);
 
 }  // namespace kimberlite::runtime

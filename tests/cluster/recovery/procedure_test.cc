@@ -23,7 +23,7 @@ class RecoveryProcedure : public RecoveryFixture {
       finalize("AE", 2);
       finalize_with_votes_of({"BW", "EC", "IN"}, 3);
       network_.kill_all();
-      std::filesystem::remove_all(data("AE"));
+      network_.wipe("AE");
     });
   }
 
@@ -154,9 +154,13 @@ TEST_F(RecoveryProcedure, AHomeSignsASecondProposalOnlyIfTheUserNamesTheFirst) {
               HasSubstr("the files contain different recovery proposals"));
 }
 
-// A node cannot tell an empty folder from a lost one, so its operator declares it and every signer sees that.
+// On a new machine, a node cannot tell a new key from a copied one, so its operator declares it and every signer sees
+// that.
 TEST_F(RecoveryProcedure, SignersSeeTheDeclarationThatAKeyNeverVoted) {
   std::filesystem::remove_all(data("IN"));
+  EXPECT_THAT(run_recovery("IN", {"statement", "--new-key", "--out", file("IN.statement")}, kDaemonRefuses),
+              HasSubstr("the node key has run before"));
+  network_.wipe("IN");
   EXPECT_THAT(run_recovery("IN", {"statement", "--out", file("IN.statement")}, kDaemonRefuses),
               HasSubstr("has never voted on any machine, add --new-key"));
   // The rest of this test uses the released names `rescue` and `testify`, to show that the aliases work.

@@ -127,7 +127,7 @@ class RecoveryFixture : public ::testing::Test {
   }
   /// Gives a stopped node an empty data folder and the key that registrations() made.
   void replace_machine(const std::string& code) const {
-    std::filesystem::remove_all(data(code));
+    network_.wipe(code);
     install_key(code);
   }
   void install_key(const std::string& code) const {
