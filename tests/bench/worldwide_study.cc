@@ -29,7 +29,8 @@ namespace {
 constexpr std::uint64_t kDistancesSeed = 1;
 constexpr std::int64_t kWorldReadyMs = 180'000;
 constexpr std::int64_t kEventTimeoutMs = 120'000;
-constexpr std::chrono::seconds kIdlePeriod{20};
+/// An idle connection sends a probe every 8 s. In a shorter period, one probe more or less would decide the result.
+constexpr std::chrono::seconds kIdlePeriod{160};
 /// A validator sends each peer two votes and a checkpoint message, which has two signatures.
 constexpr std::size_t kSignaturesPerPeer = 4;
 /// After this many events, the nodes have the tables for fast signature checks, as they do in a running network.
