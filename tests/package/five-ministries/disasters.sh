@@ -5,6 +5,12 @@
 readonly DISASTER=disaster-recovery.md STATEMENT="1. Make a statement on each surviving node"
 readonly REGISTER="2. Register each new node" PROPOSE="3. Propose the recovery" SIGN="4. Check and sign the proposal"
 
+# register_throwaway_key CODE: runs the registration with a key file, in place of the key that a setup prints.
+register_throwaway_key() {
+  at "$1" <<<"kimberlite keys new node.key" >/dev/null
+  run_step "$1" $DISASTER "$REGISTER" 1 "s/PUBLIC_KEY --proof PROOF/node.key/; s/\\bAE\\b/$1/g; s/ae\\.example/${1,,}.example/"
+}
+
 remove_recovery_files() { rm -f "$folder"/??/root/{*.statement,*.registration,proposal*,node.key}; }
 
 test_drill() {
@@ -13,7 +19,7 @@ test_drill() {
   run_step_privately NA $DISASTER "$STATEMENT" 1 "$dry_run"
   wait_ready NA
   run_step_privately BW $DISASTER "$STATEMENT" 1 "$dry_run; /^systemctl start/d"
-  run_step AE $DISASTER "$REGISTER"
+  register_throwaway_key AE
   send NA.statement NA BW
   send AE.registration AE BW
   run_step_privately BW $DISASTER "$PROPOSE"
@@ -29,7 +35,8 @@ recover_network() {
   local code
   for code in BW NA; do run_step_privately "$code" $DISASTER "$STATEMENT"; done
   send NA.statement NA BW
-  run_step AE $DISASTER "$REGISTER"
+  run_step_privately AE setup.md "Without a backup"
+  run_step AE $DISASTER "$REGISTER" 1 "s/PUBLIC_KEY/$(created_key)/; s/PROOF/$(created_proof)/"
   send AE.registration AE BW
   run_step_privately BW $DISASTER "$PROPOSE" 1 "s/NA.statement AE.registration/& ${1:-}/"
   send proposal BW AE IN
@@ -39,21 +46,21 @@ recover_network() {
     cp "$folder/$code/root/proposal" "$folder/BW/root/proposal-$code"
   done
   run_step_privately BW $DISASTER "5. Carry out the recovery"
-  run_step AE $DISASTER "6. Start the new nodes" 1
 }
 
 lose_two_nodes() {
   crash_node AE
   crash_node IN
-  rm -r "$folder"/AE/var/lib/kimberlite/* "$folder/AE/etc/kimberlite/node.key"
+  rm -r "$folder"/AE/var/lib/kimberlite/*
+  wait_for_output AE "systemctl start kimberlited" "the data folder is empty"
+  run_step AE recover.md "The data folder is gone"
 }
 
 test_disaster_recovery() {
   heading "Two of four nodes are lost"
   lose_two_nodes
   recover_network
-  run_step BW $DISASTER "6. Start the new nodes" 2
-  at AE <<<"kimberlited setup AE"
+  run_step BW $DISASTER "6. Check the network"
   at IN <<<"systemctl start kimberlited"
   wait_until_all_vote
   at BW <<<"kimberlite prove BW-0002601 --out after-recovery.proof && kimberlite verify after-recovery.proof" >/dev/null
@@ -73,11 +80,10 @@ test_conflicting_recovery() {
   register_trader IN 03
   lose_two_nodes
   at BW <<<"systemctl stop kimberlited; rm -r /var/lib/kimberlite; mv /var/lib/old /var/lib/kimberlite"
-  run_step BW $DISASTER "$REGISTER" 1 's/\bAE\b/BW/g'
+  register_throwaway_key BW
   recover_network BW.registration
-  at BW <<<"systemctl stop kimberlited"
-  run_step BW $DISASTER "6. Start the new nodes" 1
-  run_step BW $DISASTER "6. Start the new nodes" 2
+  at BW <<<"install -o kimberlite -g kimberlite -m 600 node.key /etc/kimberlite/; systemctl restart kimberlited"
+  run_step BW $DISASTER "6. Check the network"
 
   at IN <<<"systemctl start kimberlited"
   wait_for_output IN "kimberlite status" "this node is halted"

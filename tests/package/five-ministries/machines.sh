@@ -134,7 +134,7 @@ crash_node() { kill -9 "$(cat "$folder/$1/run/kimberlited.pid")" && rm "$folder/
 
 # erase_node CODE: leaves only the package and the home folder on a machine whose node is not running.
 erase_node() {
-  rm -rf "$folder/$1"/{var/{lib,backups}/kimberlite,etc/kimberlite/{*.*,viewing-keys/*},{run,var/log}/kimberlite*}
+  rm -rf "$folder/$1"/{var/{lib,backups}/kimberlite,etc/kimberlite/{*.*,data-ids,viewing-keys/*},{run,var/log}/kimberlite*}
 }
 
 # as_office CODE PATH [JSON]: sends a request to that ministry's node with its office's key, as the web console does. Set

@@ -2,11 +2,11 @@
 # Restores, replaces and moves nodes with setup.md.
 # shellcheck disable=SC2154 # ministries sources this file, and defines $folder.
 
-# register_as_printed CODE NODE_ADDRESS: runs the command that the last setup printed, and sends it to BW's node.
+# register_as_printed CODE HOST: runs the command that the last setup printed, and sends it to BW's node.
 register_as_printed() {
   local command
   command=$(sed -n '/^ *kimberlite node register/{s/OTHER_NODE/bw.example/; s/--tls system/--tls tls-ca.pem/; p}' "$folder/output")
-  at "$1" <<<"$command --node-address $2"
+  at "$1" <<<"${command/HOST:PORT/$2:7100}"
 }
 
 # Loses AE's machine. Its nightly backup, the identity file and its signing keys survive, but no viewing key or TLS key.
@@ -35,8 +35,8 @@ test_restore() {
   # The exit status of doctor also depends on the host's clock and disk, so check only its output.
   run_step_privately AE recover.md "Restore the notes" 2 's/^kimberlited doctor.*/& || true/'
   at AE <<<"systemctl stop kimberlited; rm /var/lib/kimberlite/notes.sqlite*; systemctl start kimberlited"
-  run_step_privately AE private-data.md "Get the data back"
-  run_step_privately AE private-data.md "Accept a loss"
+  run_step_privately AE recover.md "Repair a node" 1 's/^MEND .*/MEND  notes .../'
+  run_step_privately AE recover.md "Accept a loss"
   wait_until_all_vote
   as_office AE /v1/office-notes '{"about": "BW-0002602", "text": "Arrived."}'
 }
@@ -57,7 +57,7 @@ SH
   send genesis.json ZA SPARE
   cp -r "$folder/ZA/root/viewing-keys" "$folder/SPARE/root/"
   run_step_privately SPARE setup.md "Without a backup" 1 "$AS_ZA"
-  register_as_printed ZA spare.example:7100
+  register_as_printed ZA spare.example
   run_step SPARE setup.md "4. Check the node" 1 "$AS_ZA"
   grep --quiet snapshot_sync_done "$folder/SPARE/var/log/kimberlited" || die "the new node did not use a snapshot"
   wait_for_output ZA "kimberlite status" KEY_REVOKED
@@ -73,8 +73,9 @@ move_node() {
   run_step_privately SPARE setup.md "Move to a new machine"
   cp -r "$folder/SPARE/root/backup" "$folder/ZA/root/"
   run_step_privately ZA setup.md "From a backup" 1 's|--restore backup|& --public-address https://za.example:7300|'
-  register_as_printed ZA za.example:7100
+  register_as_printed ZA za.example
   run_step ZA setup.md "4. Check the node"
+  wait_for_output ZA "kimberlited doctor --config /etc/kimberlite/kimberlited.toml" '^ok +address .*za.example:7100'
   as_office ZA '/v1/office-notes?about=BW-0002602' | grep "before the move" || die "the note did not move"
   as_office ZA /v1/office/companies | grep "Cape Rough" || die "the company did not move"
   as_office ZA /v1/office-notes '{"about": "BW-0002602", "text": "Written after the move."}'
