@@ -19,15 +19,13 @@
 #include "node/api/server_certificate.h"
 #include "node/commands/local_request.h"
 #include "node/commands/service_user.h"
-#include "node/ledger/voting_set.h"
-#include "node/net/one_shot_client.h"
 #include "node/office/counts.h"
 #include "node/runtime/backup/own_documents.h"
 #include "node/runtime/backup/stored_state.h"
-#include "node/runtime/core/failure_margin.h"
 #include "node/runtime/daemon/backup_record.h"
 #include "node/runtime/daemon/disk_space.h"
 #include "node/runtime/daemon/key_ties.h"
+#include "node/runtime/daemon/own_address.h"
 #include "node/runtime/daemon/snapshot_start.h"
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/daemon/viewing_key_check.h"
@@ -39,9 +37,9 @@
 #include "proto/base/files.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
-#include "proto/base/release.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/text/message_json.h"
+#include "proto/validators/failure_margin.h"
 
 namespace kimberlite {
 namespace {
@@ -108,7 +106,7 @@ void examine_node(const runtime::Configuration& configuration, std::string respo
       report.note("node", "the node serves readers, but is not working as a validator");
     else if (first && line == "ready")
       report.ok("node", "the node is ready and making progress");
-    else if (line.starts_with(runtime::kNoMarginWarning))
+    else if (line.starts_with(kNoMarginWarning))
       report.note("network", line);
     else if (!line.empty())
       report.problem("node", line);
@@ -204,16 +202,16 @@ std::optional<runtime::Identity> examine_identity_and_store(const runtime::Confi
 }
 
 /// Returns the address at which the node's log tells peers to connect, or an empty string if it has no validator there.
-std::string registered_address(const runtime::Configuration& configuration) {
+std::string stored_address(const runtime::Configuration& configuration) {
   const auto query = [&configuration](const GenesisDocument&, const storage::Snapshot& state) {
-    return ledger::voting_set(state).addresses[configuration.participant];
+    return runtime::registered_address(state, configuration.participant);
   };
   return runtime::backup::query_stored_state(configuration, query).value_or("");
 }
 
 /// A node also works without an inbound port, so nothing else would reveal an address that a move has left behind.
 void examine_address(const std::string& address, const runtime::Identity& identity, Report& report) {
-  const auto key = net::OneShotClient(identity.genesis.chain_id, node_software()).key_at(address);
+  const auto key = runtime::node_key_at(address, identity.genesis.chain_id);
   if (key == identity.key.public_key())
     return report.ok("address", "this node answers at its registered address, " + address);
   report.note("address",
@@ -339,7 +337,7 @@ void examine_backups(const runtime::Configuration& configuration, Report& report
 bool run_doctor(const std::filesystem::path& file, const runtime::Configuration& configuration) {
   Report report;
   // These two calls fork, so they come first.
-  const std::string address = registered_address(configuration);
+  const std::string address = stored_address(configuration);
   const auto documents = runtime::backup::list_own_documents(configuration);
   const LocalResponse readiness = fetch_from_node(configuration, "/readyz");
   const std::string& node_response = readiness.body;

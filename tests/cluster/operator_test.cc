@@ -58,7 +58,7 @@ TEST(Operator, DoctorReportsMissingQuorumAndStoppedNode) {
            printed.output.contains("MEND  node         no quorum: only 2 of 4 validators can vote");
   }));
   network.signal("BW", SIGTERM);
-  EXPECT_NE(DaemonNetwork::run_daemon(doctor).output.find("Check whether it is running"), std::string::npos);
+  EXPECT_NE(DaemonNetwork::run_daemon(doctor).output.find("run `systemctl restart kimberlited`"), std::string::npos);
 }
 
 TEST(Operator, TheNodeCreatesItsNotesFileAndReportsDamageToIt) {

@@ -10,11 +10,11 @@
 #include "node/net/hello.h"
 #include "node/runtime/core/clock_skew.h"
 #include "node/runtime/core/core.h"
-#include "node/runtime/core/failure_margin.h"
 #include "node/runtime/core/stall_reason.h"
 #include "node/runtime/platform/clock.h"
 #include "proto/base/release.h"
 #include "proto/log/block.h"
+#include "proto/validators/failure_margin.h"
 
 namespace kimberlite::runtime {
 namespace {

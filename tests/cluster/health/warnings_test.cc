@@ -92,7 +92,7 @@ TEST(Warnings, PeersBelieveACorrectedClockWithoutABlock) {
   network.set_launch("AE", {.environment = clock->environment()});
   for (const char* code : {"AE", "BW", "EC"}) network.start(code);
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
-    return response_text(network, "BW", "/readyz").contains("its clock is 2 h ahead");
+    return response_text(network, "BW", "/readyz").contains("its clock is 120 min ahead");
   })) << response_text(network, "BW", "/readyz");
   clock->set_ahead(0);
   for (const char* code : {"AE", "BW", "EC"}) EXPECT_TRUE(network.wait_ready(code)) << network.describe();

@@ -7,7 +7,7 @@
 
 #include "proto/validators/validator_set.h"
 
-namespace kimberlite::runtime {
+namespace kimberlite {
 
 /// The beginning of that warning. It is the only one that reports no fault of the node itself.
 inline constexpr std::string_view kNoMarginWarning = "one more failure stops the network";
@@ -16,4 +16,4 @@ inline constexpr std::string_view kNoMarginWarning = "one more failure stops the
 /// whose validators cannot. A network that is too small to bear any failure gets no warning while it is complete.
 std::string margin_warning(const ValidatorSet& validators, const std::vector<std::string>& offline);
 
-}  // namespace kimberlite::runtime
+}  // namespace kimberlite

@@ -1,4 +1,4 @@
-#include "node/runtime/core/failure_margin.h"
+#include "proto/validators/failure_margin.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 
 #include "proto/crypto/digest.h"
 
-namespace kimberlite::runtime {
+namespace kimberlite {
 namespace {
 
 TEST(FailureMargin, WarnsOnlyWhenTheNetworkHasJustItsQuorum) {
@@ -30,4 +30,4 @@ TEST(FailureMargin, WarnsOnlyWhenTheNetworkHasJustItsQuorum) {
 }
 
 }  // namespace
-}  // namespace kimberlite::runtime
+}  // namespace kimberlite

@@ -1,9 +1,9 @@
-#include "node/runtime/core/failure_margin.h"
+#include "proto/validators/failure_margin.h"
 
 #include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 
-namespace kimberlite::runtime {
+namespace kimberlite {
 
 std::string margin_warning(const ValidatorSet& validators, const std::vector<std::string>& offline) {
   const std::size_t voting = validators.size() - offline.size();
@@ -13,4 +13,4 @@ std::string margin_warning(const ValidatorSet& validators, const std::vector<std
                       " to run `kimberlited doctor`, and stop no other node meanwhile.");
 }
 
-}  // namespace kimberlite::runtime
+}  // namespace kimberlite
