@@ -170,9 +170,9 @@ void examine_genesis_layout(const runtime::Configuration& configuration, Genesis
 
 /// Checks the node's key and genesis document, and also its store if the node is stopped. A running node checked its
 /// store at startup, and keeps changing it. Returns the identity, if it is usable.
-std::optional<runtime::Identity> examine_identity_and_store(const runtime::Configuration& configuration, bool running,
+std::optional<runtime::Identity> examine_identity_and_store(const runtime::Configuration& configuration,
+                                                            Result<runtime::Identity> identity, bool running,
                                                             Report& report) {
-  auto identity = runtime::read_identity(configuration);
   if (!identity) {
     report.problem("identity", identity.error().to_string());
     return std::nullopt;
@@ -201,10 +201,10 @@ std::optional<runtime::Identity> examine_identity_and_store(const runtime::Confi
   return *std::move(identity);
 }
 
-/// Returns the address at which the node's log tells peers to connect, or an empty string if it has no validator there.
-std::string stored_address(const runtime::Configuration& configuration) {
-  const auto query = [&configuration](const GenesisDocument&, const storage::Snapshot& state) {
-    return runtime::registered_address(state, configuration.participant);
+/// Returns the address that the node's log has for its key, or an empty string if the key is no validator's there.
+std::string stored_address(const runtime::Configuration& configuration, const PublicKey& key) {
+  const auto query = [&key](const GenesisDocument&, const storage::Snapshot& state) {
+    return runtime::registered_address(state, key);
   };
   return runtime::backup::query_stored_state(configuration, query).value_or("");
 }
@@ -336,14 +336,15 @@ void examine_backups(const runtime::Configuration& configuration, Report& report
 
 bool run_doctor(const std::filesystem::path& file, const runtime::Configuration& configuration) {
   Report report;
-  // These two calls fork, so they come first.
-  const std::string address = stored_address(configuration);
+  auto configured = runtime::read_identity(configuration);
+  // These two calls fork, so they come before anything starts a thread.
+  const std::string address = configured ? stored_address(configuration, configured->key.public_key()) : "";
   const auto documents = runtime::backup::list_own_documents(configuration);
   const LocalResponse readiness = fetch_from_node(configuration, "/readyz");
   const std::string& node_response = readiness.body;
   examine_permissions(file, configuration, report);
   const bool running = !node_response.empty();
-  const auto identity = examine_identity_and_store(configuration, running, report);
+  const auto identity = examine_identity_and_store(configuration, std::move(configured), running, report);
   if (identity && running && !address.empty()) examine_address(address, *identity, report);
   if (identity)
     examine_viewing_keys(configuration, identity->genesis, running, readiness.status == http::status::ok, report);

@@ -117,6 +117,8 @@ Result<int> open_copy(const NodeFiles& files, const std::filesystem::path& folde
 /// Returns an empty record if the store has none, or cannot be read.
 v1::ViewingKeyRecord registered_viewing_key(const Configuration& configuration) {
   const auto query = [&](const GenesisDocument&, const storage::Snapshot& state) {
+    // A restored node begins with the founding state, whose key may have been erased long ago.
+    if (state.tip().height.value == 0) return std::string();
     return state.get(ledger::key_of<v1::ViewingKeyRecord>(configuration.participant)).value_or("");
   };
   v1::ViewingKeyRecord record;

@@ -22,7 +22,7 @@ Result<std::string> run_state_query(const Configuration& configuration, const St
   TRY_ASSIGN(const auto configured, read_genesis(configuration));
   TRY_ASSIGN(const auto stored, genesis_for_store(configuration, configured));
   TRY_ASSIGN(const auto state, storage::open_while_running(configuration.data_dir / "store", stored.genesis.chain_id));
-  if (!state.snapshot || state.snapshot->tip().height.value == 0) return std::string();
+  if (!state.snapshot) return std::string();
   return query(stored.genesis, *state.snapshot);
 }
 

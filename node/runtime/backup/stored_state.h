@@ -14,7 +14,7 @@ namespace kimberlite::runtime::backup {
 
 using StateQuery = std::function<std::string(const GenesisDocument&, const storage::Snapshot&)>;
 
-/// Returns the result of `query`, an empty string if the node has no block yet, or nullopt if the store cannot be read.
+/// Returns the result of `query`, an empty string if the node has no store yet, or nullopt if the store cannot be read.
 /// REQUIRES: this process has only one thread, because it forks. Opening a store starts threads.
 std::optional<std::string> query_stored_state(const Configuration& configuration, const StateQuery& query);
 

@@ -6,8 +6,10 @@
 
 namespace kimberlite::runtime {
 
-std::string registered_address(const storage::Snapshot& state, const std::string& participant) {
-  return ledger::voting_set(state).addresses[participant];
+std::string registered_address(const storage::Snapshot& state, const PublicKey& key) {
+  const ledger::VotingSet set = ledger::voting_set(state);
+  const auto index = set.validators.index_of(key);
+  return index ? set.addresses.at(set.validators[*index].participant) : "";
 }
 
 Result<PublicKey> node_key_at(const std::string& address, const Digest& chain_id) {

@@ -10,8 +10,8 @@
 
 namespace kimberlite::runtime {
 
-/// Returns the address at which peers connect to the participant's validator, or an empty string if it has none.
-std::string registered_address(const storage::Snapshot& state, const std::string& participant);
+/// Returns the address at which peers connect to the validator with this key, or an empty string if there is none.
+std::string registered_address(const storage::Snapshot& state, const PublicKey& key);
 
 /// Returns the node key that answers at a peer address. Blocks, and fails, like net::OneShotClient::key_at().
 Result<PublicKey> node_key_at(const std::string& address, const Digest& chain_id);

@@ -117,9 +117,10 @@ TEST(Warnings, AnUnreachableValidatorVotesAndDoctorNamesItsAddress) {
     ASSERT_NE(at, std::string::npos) << settings;
     write(network.configuration(hidden), settings.replace(at, address.size() + 2, "\"127.0.0.1:0\""));
     start_ready(network);
+    // Founders check their firewalls before the first block.
+    EXPECT_THAT(run_doctor(network, other).output, HasSubstr("ok    address"));
     commit(network, other, 1);
     ASSERT_TRUE(network.wait_equal(1)) << network.describe();
-    EXPECT_THAT(run_doctor(network, other).output, HasSubstr("ok    address"));
     EXPECT_THAT(
         run_doctor(network, hidden).output,
         HasSubstr("note  address      this machine cannot reach the node at its registered address, " + address));
