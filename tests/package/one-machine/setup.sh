@@ -63,7 +63,7 @@ heading "Add TLS, and renew the certificate"
 new_tls_certificate authority.example "$folder/authority"
 # Installing ca-certificates makes the machine trust this authority.
 install -D -m 644 "$folder/authority.pem" "$machine/usr/local/share/ca-certificates/authority.crt"
-echo "127.0.0.1 localhost ledger.example $(inside hostname)" >"$machine/etc/hosts"
+echo "127.0.0.1 localhost bw.example ledger.example $(inside hostname)" >"$machine/etc/hosts"
 at BW <<<"DEBIAN_FRONTEND=noninteractive dpkg --install /optional/*.deb; systemctl start nginx" >"$folder/output" 2>&1 ||
   { cat "$folder/output" >&2 && die "the optional packages could not be installed" "see the output of dpkg above"; }
 issue_tls_certificate
