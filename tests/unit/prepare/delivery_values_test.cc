@@ -8,6 +8,7 @@
 
 #include "node/guidance/actions.h"
 #include "node/prepare/warnings/receipt_warnings.h"
+#include "node/prepare/warnings/warnings.h"
 #include "proto/confidential/prices.h"
 #include "proto/text/message_json.h"
 #include "tests/unit/rules_4/partial_world.h"
