@@ -313,6 +313,13 @@ Result<PublishedState> open_while_running(const std::filesystem::path& directory
   return open_for_reading(directory, chain_id, Database::open_secondary);
 }
 
+Result<KeyHistory> read_key_history(const std::filesystem::path& directory, const PublicKey& node_key) {
+  TRY_ASSIGN(const auto database, Database::open_secondary(directory, *rocksdb::Env::Default()));
+  TRY_ASSIGN(const auto journal, database->get({}, Family::kMeta, journal_key(node_key)));
+  TRY_ASSIGN(const auto retired, database->get({}, Family::kMeta, retired_key(node_key)));
+  return KeyHistory{journal.has_value(), retired.has_value()};
+}
+
 bool is_in_use(const std::filesystem::path& directory) {
   const int file = ::open((directory / "LOCK").c_str(), O_RDONLY | O_CLOEXEC);
   if (file < 0) return false;

@@ -8,6 +8,7 @@
 
 #include "proto/base/error.h"
 #include "proto/crypto/digest.h"
+#include "proto/crypto/ed25519.h"
 #include "storage/store.h"
 
 namespace kimberlite::storage {
@@ -26,6 +27,14 @@ struct PublishedState {
 /// Like open_read_only(), but a node may be writing to the store. If the node deletes a write-ahead log at that moment,
 /// the call can fail or return a log with a gap. The caller must therefore verify what it reads, and may try again.
 Result<PublishedState> open_while_running(const std::filesystem::path& directory, const Digest& chain_id);
+
+/// What a store has recorded about one node key.
+struct KeyHistory {
+  bool has_had_journal{};  ///< as Store::journal_created() returns it
+  bool is_retired{};       ///< as Store::key_retired() returns it
+};
+/// Reads and fails like open_while_running(). REQUIRES: a store has been created in `directory`.
+Result<KeyHistory> read_key_history(const std::filesystem::path& directory, const PublicKey& node_key);
 
 /// Returns true if another process has the store in `directory` open for writing. REQUIRES: this process does not have
 /// it open, because closing any descriptor of the lock file would release its lock.

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "proto/base/assert.h"
+#include "proto/base/disk_reserve.h"
 #include "proto/base/files.h"
-#include "storage/internal/database.h"
 #include "storage/internal/private_folder.h"
 #include "storage/internal/records.h"
 
@@ -196,14 +196,9 @@ Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path&
   const unsigned depth = chunk_depth(bytes, target_bytes);
   overhead += chunk_count(depth) * kFileOverheadBytes;
   TRY(make_private_folder(folder));
-  std::error_code error;
-  const auto disk = fs::space(folder, error);
-  if (error || disk.available < bytes + overhead + kFreeBytesMin)
-    return fail(
-        Reason::STORE_IO, folder.string(),
-        "the disk has too little free space for a state snapshot of " + std::to_string(bytes + overhead) + " bytes",
-        "Free some disk space.");
+  TRY(check_disk_reserve(folder, bytes + overhead));
 
+  std::error_code error;
   const auto older = complete_snapshots(folder);
   const fs::path whole = folder / file_name(state.tip().height.value);
   const fs::path unfinished = whole.string() + std::string(kUnfinished);
@@ -211,11 +206,16 @@ Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path&
   if (error) return fail(Reason::STORE_IO, unfinished.string(), "the folder cannot be removed: " + error.message());
   TRY(make_folder(unfinished));
   ChunkWriter writer(unfinished);
-  if (auto read =
-          for_each_item(state, pace, [&](const StateItem& item) { writer.add(chunk_of(item.key, depth), item); });
-      !read) {
+  // Writing is slow, so another job may take the room meanwhile.
+  Result<void> has_room;
+  const Pace while_there_is_room = [&](std::uint64_t read_bytes) {
+    has_room = check_disk_reserve(folder, read_bytes);
+    return has_room && (!pace || pace(read_bytes));
+  };
+  const auto add = [&](const StateItem& item) { writer.add(chunk_of(item.key, depth), item); };
+  if (const auto read = for_each_item(state, while_there_is_room, add); !read) {
     fs::remove_all(unfinished, error);
-    return std::unexpected(std::move(read.error()));
+    return std::unexpected(has_room ? read.error() : has_room.error());
   }
   const SnapshotManifest manifest{*record, std::move(finalization), depth, ChunkTop::from_state(state, depth).encode()};
   if (!writer.finish() || !append_file(unfinished / kManifestFile, encode_manifest(manifest))) {

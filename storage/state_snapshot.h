@@ -40,7 +40,8 @@ class StateSnapshot {
   using Pace = std::function<bool(std::uint64_t bytes)>;
   /// Writes `state` to `folder`/<height> and removes older snapshots. The directory gets its final name only when it is
   /// complete. Buffers at most kSnapshotBufferBytes of items. `target_bytes` is the target chunk size. Errors:
-  /// - STORE_IO if a write fails, or if the snapshot would leave too little disk space for the store.
+  /// - NO_SPACE if the snapshot would not leave the disk's reserve.
+  /// - STORE_IO if a write fails.
   /// - STORE_CORRUPT if the files cannot be read back.
   /// - UNAVAILABLE if `pace` abandons the snapshot.
   static Result<std::shared_ptr<const StateSnapshot>> take(const std::filesystem::path& folder, const Snapshot& state,

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "proto/base/assert.h"
+#include "proto/base/files.h"
 #include "storage/internal/journal_block.h"
 #include "storage/internal/journal_recovery.h"
 
@@ -39,6 +40,12 @@ Result<std::unique_ptr<VoteJournal>> VoteJournal::open(std::unique_ptr<JournalFi
   // replica is about to act on them.
   TRY(journal->sync());
   return journal;
+}
+
+Result<bool> VoteJournal::inspect(const std::filesystem::path& path, const PublicKey& identity) {
+  TRY_ASSIGN(const std::string bytes, kimberlite::read_file(path));
+  TRY_ASSIGN(const JournalRecovery recovery, recover_journal(bytes, identity));
+  return recovery.is_new;
 }
 
 Result<void> VoteJournal::append(std::span<const JournalEntry> entries) {

@@ -56,6 +56,10 @@ class VoteJournal {
   /// JOURNAL_OTHER_KEY, STORE_IO.
   static Result<std::unique_ptr<VoteJournal>> open(std::unique_ptr<JournalFile> file, const PublicKey& identity);
 
+  /// Reads the file as open() does, but takes no lock and changes nothing. Returns what is_new() would, or the error of
+  /// open(). If a node is writing to the file, JOURNAL_CORRUPT may go away at the next call.
+  static Result<bool> inspect(const std::filesystem::path& path, const PublicKey& identity);
+
   /// The records that open() read back, oldest first, with consecutive sequence numbers.
   [[nodiscard]] const std::vector<JournalEntry>& recovered() const { return recovered_; }
   /// True if open() found a file of zeros and started a new journal. If Store::journal_created() is also true, an

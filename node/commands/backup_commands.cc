@@ -47,6 +47,7 @@ struct BackupArguments {
 Result<std::optional<backup::AgeIdentity>> identity_in(const std::string& file) {
   if (file.empty()) return std::nullopt;
   TRY_ASSIGN(auto identity, backup::AgeIdentity::read(file));
+  if (identity.is_ssh_key()) std::cerr << "WARNING: " << backup::kSshKeyWarning << '\n';
   return identity;
 }
 
@@ -74,7 +75,8 @@ void warn_about_tls(const std::string& problem) {
 void warn_if_replaced(const backup::Backup& contents) {
   if (!contents.manifest().is_of_replaced_node) return;
   std::cout << "WARNING: REPLACED NODE: this backup was made after the node's key had been replaced, so it lacks all "
-               "that a node with the new key has recorded since. It deletes no older backups, and does not count as "
+               "that a node with the new key has recorded since. It deletes no backup from before that, and does not "
+               "count as "
                "the node's last backup. Prefer a backup of the current node, and disable the backup timers on a "
                "machine that is out of service.\n";
 }
@@ -132,8 +134,9 @@ Result<void> run_backup(const std::string& file, const BackupArguments& argument
   print_contents(made.backup, made.backup.manifest().log_entries);
   warn_about_tls(request.tls_problem);
   for (const std::string& warning : made.warnings) std::cout << "WARNING: " << printable(warning) << '\n';
-  TRY(check_complete(made.backup));
+  if (backup::has_ssh_key(request.recipients)) std::cout << "WARNING: " << backup::kSshKeyWarning << '\n';
   for (const std::filesystem::path& old : made.deleted) std::cout << "Deleted " << printable(old.string()) << ".\n";
+  TRY(check_complete(made.backup));
   const std::string folder = printable(arguments.keep > 0 ? made.backup.folder().string() : arguments.folder);
   if (made.backup.is_encrypted())
     std::cout << "Wrote " << folder
@@ -176,6 +179,17 @@ Result<void> restore_missing_keys(const backup::Backup& contents, const runtime:
   return {};
 }
 
+Result<void> restore_lost_attachments(const backup::Backup& contents, const runtime::Configuration& configuration) {
+  TRY_ASSIGN(const auto restored, backup::restore_attachments(contents, configuration, files_of_node(configuration)));
+  if (restored == 0)
+    return fail(Reason::NOT_FOUND, contents.folder().string(),
+                "the backup has no file of an attachment that the node lacks",
+                "Use another backup. If it is from release 0.5.0, its attachments come only with --only notes.");
+  std::cout << "Restored " << restored
+            << " of the attached files. `kimberlited doctor` shows whether any are still missing.\n";
+  return {};
+}
+
 Result<void> restore_one_database(const backup::Backup& contents, const runtime::Configuration& configuration,
                                   const std::string& only) {
   const auto kind = only == "notes" ? office::StoreKind::kNotes : office::StoreKind::kOffice;
@@ -188,6 +202,12 @@ Result<void> restore_one_database(const backup::Backup& contents, const runtime:
   if (kind == office::StoreKind::kOffice) warn_about_erasures(contents);
   if (!replaced.empty()) std::cout << "The file that it replaces is now " << printable(replaced.string()) << ".\n";
   std::cout << runtime::kSeriesEndedNotice << '\n';
+  // The office's records may be the next part to be restored, so a failure here does not fail the command.
+  const auto attachments = backup::restore_attachments(contents, configuration, files_of_node(configuration));
+  if (attachments.value_or(0) > 0) std::cout << "Also restored " << *attachments << " of the attached files.\n";
+  if (!attachments && contents.manifest().has_attachment_files)
+    std::cout << "WARNING: not all missing attachments were restored: "
+              << printable(attachments.error().without_remedy()) << '\n';
   return {};
 }
 
@@ -215,6 +235,8 @@ Result<void> run_restore(const std::string& file, const BackupArguments& argumen
     return fail(Reason::BAD_CONFIGURATION, "--config", "--only needs an existing node, but there is no file " + file,
                 "Name the node's configuration, as in --config /etc/kimberlite/kimberlited.toml.");
   if (only_keys) return restore_missing_keys(contents, configuration);
+  if (arguments.only == runtime::private_data::kAttachmentsPart)
+    return restore_lost_attachments(contents, configuration);
   if (!arguments.only.empty()) return restore_one_database(contents, configuration, arguments.only);
   TRY_ASSIGN(const auto restored, restore_and_report(contents, file, configuration));
   if (!restored.tip) std::cout << "To save time, first run `kimberlited seed` with a full backup or a mirror.\n";
@@ -316,9 +338,10 @@ void add_backup_commands(CLI::App& app, std::string& configuration_file, std::fu
     });
     return command;
   };
-  auto* make =
-      add("backup", "Back up a running or stopped node: its notes, office records, viewing keys, configuration and log",
-          run_backup);
+  auto* make = add(
+      "backup",
+      "Back up a running or stopped node: its notes, office records, attachments, viewing keys, configuration and log",
+      run_backup);
   add_options_of_backup(*make, *arguments);
 
   auto* verify = add("verify-backup", "Check that a backup is complete and undamaged, without changing any file",
@@ -329,11 +352,11 @@ void add_backup_commands(CLI::App& app, std::string& configuration_file, std::fu
       add("restore", "Restore a backup on a machine that has no node, and create a new node key", run_restore);
   restore->add_option("BACKUP", arguments->folder, "Folder written by `kimberlited backup`")->required();
   restore
-      ->add_option(
-          "--only", arguments->only,
-          "Replace only the notes or the office records of a stopped node, or add the viewing keys that a node lacks")
+      ->add_option("--only", arguments->only,
+                   "Replace only the notes or the office records of a stopped node, or add the attachments or viewing "
+                   "keys that it lacks")
       ->type_name("PART")
-      ->check(CLI::IsMember({"notes", "office", "viewing-keys"}));
+      ->check(CLI::IsMember({"notes", "office", "attachments", "viewing-keys"}));
 
   auto* seed =
       add("seed", "Create a node's store from a mirror or a backup, instead of fetching the log from peers", run_seed);

@@ -13,11 +13,13 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <utility>
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/api/server_certificate.h"
 #include "node/commands/local_request.h"
+#include "node/commands/port_probe.h"
 #include "node/commands/service_user.h"
 #include "node/office/counts.h"
 #include "node/runtime/backup/own_documents.h"
@@ -34,6 +36,7 @@
 #include "node/runtime/platform/clock.h"
 #include "node/runtime/private_data/inventory.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/disk_reserve.h"
 #include "proto/base/files.h"
 #include "proto/base/json_object.h"
 #include "proto/base/printable.h"
@@ -71,14 +74,11 @@ class Report {
   std::set<std::string> problems_;
 };
 
-/// Returns a warning if the kernel reports that the clock is not synchronised, and otherwise an empty string.
-std::string clock_warning() {
+void examine_clock(Report& report) {
   timex state{};
-  const int status = adjtimex(&state);
-  const bool unknown = status < 0;
-  return unknown || (state.status & STA_UNSYNC) == 0
-             ? std::string()
-             : "the system clock is not synchronized. Install and enable chrony or systemd-timesyncd.";
+  if (adjtimex(&state) < 0) return report.note("clock", "the system does not tell whether its clock is synchronized");
+  if ((state.status & STA_UNSYNC) == 0) return report.ok("clock", "the system clock is synchronized");
+  report.problem("clock", "the system clock is not synchronized. Install and enable chrony or systemd-timesyncd.");
 }
 
 /// Returns true if the running node's status states that it does not vote.
@@ -111,14 +111,6 @@ void examine_node(const runtime::Configuration& configuration, std::string respo
     else if (!line.empty())
       report.problem("node", line);
   }
-}
-
-/// Returns the data folder, or its nearest existing parent if the node has not created it yet.
-std::filesystem::path existing_folder(const std::filesystem::path& data_dir) {
-  std::error_code error;
-  std::filesystem::path folder = std::filesystem::absolute(data_dir, error);
-  while (!std::filesystem::exists(folder, error) && !error && folder.has_relative_path()) folder = folder.parent_path();
-  return folder;
 }
 
 /// Returns the first file or folder of the node's data that this process may not read and write.
@@ -168,11 +160,11 @@ void examine_genesis_layout(const runtime::Configuration& configuration, Genesis
   genesis = std::move(stored->genesis);
 }
 
-/// Checks the node's key and genesis document, and also its store if the node is stopped. A running node checked its
-/// store at startup, and keeps changing it. Returns the identity, if it is usable.
+/// Checks what the next start needs: the key, the genesis document, the store and the vote journal. Returns the
+/// identity, if it is usable.
 std::optional<runtime::Identity> examine_identity_and_store(const runtime::Configuration& configuration,
                                                             Result<runtime::Identity> identity, bool running,
-                                                            Report& report) {
+                                                            bool is_store_readable, Report& report) {
   if (!identity) {
     report.problem("identity", identity.error().to_string());
     return std::nullopt;
@@ -184,29 +176,63 @@ std::optional<runtime::Identity> examine_identity_and_store(const runtime::Confi
                 "node. If this note stays, let the node write to " +
                     runtime::key_ties_path(configuration).parent_path().string() + ".");
   examine_genesis_layout(configuration, identity->genesis, report);
-  const std::string description = configuration.participant + ", key " + identity->key.public_key().hex() +
-                                  ", network " + identity->genesis.chain_id.hex();
-  if (running) {
-    report.ok("identity", description);
-    return *std::move(identity);
+  // Reading a damaged state would abort this process, before it has shown the running node's own warning.
+  if (running && !is_store_readable) {
+    report.problem("store",
+                   "the store cannot be read with this genesis document, so the node may not start again. Check "
+                   "node.genesis_file and node.data_dir, and see manual/operations/recover.md.");
+    return std::nullopt;
   }
-  const auto [height, key_owner] = runtime::check_stopped_node(configuration, *identity, runtime::wall_now_ms());
-  report.check("identity", key_owner ? "" : key_owner.error().to_string(), description);
+  const auto [height, key_owner, vote_problem] =
+      runtime::check_next_start(configuration, *identity, runtime::wall_now_ms());
+  report.check("identity", key_owner ? vote_problem : key_owner.error().to_string(),
+               configuration.participant + ", key " + identity->key.public_key().hex() + ", network " +
+                   identity->genesis.chain_id.hex());
   if (!height) {
     report.problem("store", height.error().to_string());
     return std::nullopt;
   }
-  report.ok("store", *height ? "the store belongs to this network, and is at height " + std::to_string((*height)->value)
-                             : std::string("there is no store yet; the node creates it when it starts"));
+  if (*height)
+    report.ok("store", "the store belongs to this network, and is at height " + std::to_string((*height)->value));
+  else if (running)
+    report.problem("store", "a node answers at " + configuration.listen_http + ", but " +
+                                configuration.data_dir.string() +
+                                " has no store. Check node.data_dir and listen.http, and that the disk is mounted.");
+  else
+    report.note("store", "there is no store yet; the node creates it when it starts");
   return *std::move(identity);
 }
 
-/// Returns the address that the node's log has for its key, or an empty string if the key is no validator's there.
-std::string stored_address(const runtime::Configuration& configuration, const PublicKey& key) {
+/// Returns the address that the node's log has for its key, an empty string if the key is no validator's there, or
+/// nullopt if the store cannot be read.
+std::optional<std::string> stored_address(const runtime::Configuration& configuration, const PublicKey& key) {
   const auto query = [&key](const GenesisDocument&, const storage::Snapshot& state) {
     return runtime::registered_address(state, key);
   };
-  return runtime::backup::query_stored_state(configuration, query).value_or("");
+  return runtime::backup::query_stored_state(configuration, query);
+}
+
+/// A node that is starting or running has taken its own ports.
+void examine_ports(const runtime::Configuration& configuration, bool running, Report& report) {
+  const bool may_be_taken =
+      running || runtime::is_downloading_snapshot(configuration) || runtime::has_open_store(configuration);
+  bool are_all_usable = true;
+  for (const auto& [setting, address] :
+       {std::pair("listen.peer", configuration.listen_peer), std::pair("listen.grpc", configuration.listen_grpc),
+        std::pair("listen.http", configuration.listen_http)}) {
+    const std::error_code error = try_binding(address);
+    if (!error || (may_be_taken && error == std::errc::address_in_use)) continue;
+    are_all_usable = false;
+    const std::string what = absl::StrCat("cannot listen on ", address, ": ", error.message());
+    if (error == std::errc::permission_denied)
+      report.note("ports", "this account " + what + ". The service needs the capability CAP_NET_BIND_SERVICE.");
+    else
+      report.problem("ports", absl::StrCat("the node ", what, ". Check the setting ", setting,
+                                           ", and that no other process uses the port."));
+  }
+  if (are_all_usable)
+    report.ok("ports", may_be_taken ? "the addresses under [listen] belong to this machine"
+                                    : "the addresses under [listen] are free");
 }
 
 /// A node also works without an inbound port, so nothing else would reveal an address that a move has left behind.
@@ -257,7 +283,7 @@ void examine_mail(const runtime::Configuration& configuration, Report& report) {
   if (mail.sendmail.empty()) return;
   std::string problem = runtime::mail::sendmail_problem(mail.sendmail);
   if (problem.empty()) problem = runtime::mail::outbox_problem(configuration.data_dir / runtime::mail::kOutboxFileName);
-  report.check("mail", problem, "the node can run " + mail.sendmail.string() + ", and no failed message is waiting");
+  report.check("mail", problem, mail.sendmail.string() + " is executable, and no failed message is waiting");
   if (runtime::mail::needs_privileges(mail.sendmail))
     report.note("mail", mail.sendmail.string() +
                             " uses setuid or setgid, which has no effect in the sandbox of kimberlited.service. If "
@@ -282,29 +308,34 @@ void examine_certificate(const runtime::Configuration& configuration, const std:
 }
 
 void examine_disk(const runtime::Configuration& configuration, Report& report) {
-  const auto free = runtime::free_bytes(existing_folder(configuration.data_dir));
-  if (!free)
+  const auto space = disk_space(configuration.data_dir);
+  if (!space)
     return report.problem("disk", "cannot determine the free disk space for " + configuration.data_dir.string() +
                                       ". Check node.data_dir.");
-  report.check("disk", runtime::disk_warning(free, 0, {}, {}), std::to_string(*free >> 20) + " MiB free");
+  report.check("disk", runtime::disk_warning(space, 0, {}, {}),
+               absl::StrCat(space->free_bytes >> 20, " MiB free, of which ", space->reserve_bytes >> 20,
+                            " MiB are reserved for the ledger"));
 }
 
 /// Returns a text such as "the notes are intact (notes: 3)".
-std::string describe_intact_store(const office::RecordCounts& records, office::StoreKind kind) {
+std::string describe_intact_part(const runtime::private_data::Finding& finding) {
   std::string counts;
-  for (const auto& [label, count] : records) absl::StrAppend(&counts, counts.empty() ? "" : ", ", label, ": ", count);
-  return absl::StrCat(kind == office::StoreKind::kOffice ? "the records of companies and applications" : "the notes",
-                      " are intact (", counts, ")");
+  for (const auto& [label, count] : finding.counts)
+    absl::StrAppend(&counts, counts.empty() ? "" : ", ", label, ": ", count);
+  const std::string part = finding.part == runtime::private_data::kOfficePart
+                               ? "the records of companies and applications"
+                               : "the " + std::string(finding.part);
+  return absl::StrCat(part, " are intact (", counts, ")");
 }
 
-void examine_private_data(const runtime::private_data::Places& places, Report& report) {
+void examine_private_data(const runtime::private_data::Places& places, bool running, Report& report) {
   namespace private_data = runtime::private_data;
-  for (const private_data::Finding& finding : private_data::inspect(places)) {
-    const std::string subject(finding.part);
-    if (!finding.problem.empty()) report.problem(subject.c_str(), finding.problem);
+  for (private_data::Finding& finding : private_data::inspect(places)) {
     for (const office::StoreKind kind : private_data::kStoreKinds)
-      if (finding.problem.empty() && finding.part == private_data::part_of(kind))
-        report.ok(subject.c_str(), describe_intact_store(finding.counts, kind));
+      if (running && finding.problem.empty() && finding.part == private_data::part_of(kind))
+        finding.problem = private_data::write_problem(places, kind);
+    if (!finding.problem.empty() || !finding.counts.empty())
+      report.check(std::string(finding.part).c_str(), finding.problem, describe_intact_part(finding));
   }
   const std::string losses = read_file(private_data::accepted_losses_file(places.data_dir)).value_or("");
   for (const auto line : absl::StrSplit(losses, '\n', absl::SkipEmpty())) report.note("past loss", std::string(line));
@@ -321,6 +352,8 @@ void examine_documents(const runtime::Configuration& configuration,
 
 void examine_backups(const runtime::Configuration& configuration, Report& report) {
   const runtime::BackupRecord record = runtime::read_backup_record(configuration.data_dir);
+  if (const std::string warning = runtime::backup_space_warning(record); !warning.empty())
+    return report.problem("backup", warning);
   if (record.last.value == 0)
     return report.note("backup", "the node knows of no complete backup. See manual/operations/backup.md.");
   for (const auto& [kind, made] : {std::pair("backup", record.last), std::pair("full backup", record.last_full)})
@@ -338,22 +371,24 @@ bool run_doctor(const std::filesystem::path& file, const runtime::Configuration&
   Report report;
   auto configured = runtime::read_identity(configuration);
   // These two calls fork, so they come before anything starts a thread.
-  const std::string address = configured ? stored_address(configuration, configured->key.public_key()) : "";
+  const auto address = configured ? stored_address(configuration, configured->key.public_key()) : std::nullopt;
   const auto documents = runtime::backup::list_own_documents(configuration);
   const LocalResponse readiness = fetch_from_node(configuration, "/readyz");
   const std::string& node_response = readiness.body;
   examine_permissions(file, configuration, report);
   const bool running = !node_response.empty();
-  const auto identity = examine_identity_and_store(configuration, std::move(configured), running, report);
-  if (identity && running && !address.empty()) examine_address(address, *identity, report);
+  const auto identity =
+      examine_identity_and_store(configuration, std::move(configured), running, address.has_value(), report);
+  examine_ports(configuration, running, report);
+  if (identity && running && address && !address->empty()) examine_address(*address, *identity, report);
   if (identity)
     examine_viewing_keys(configuration, identity->genesis, running, readiness.status == http::status::ok, report);
   examine_private_data(
       {configuration.data_dir, configuration.viewing_keys_dir, identity ? identity->genesis.chain_id : Digest{}},
-      report);
+      running, report);
   if (identity) examine_documents(configuration, documents, report);
   examine_backups(configuration, report);
-  report.check("clock", clock_warning(), "the system clock is synchronized");
+  examine_clock(report);
   examine_disk(configuration, report);
   examine_mail(configuration, report);
   examine_certificate(configuration, readiness.certificate, report);

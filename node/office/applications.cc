@@ -221,7 +221,7 @@ Result<void> settle_reservations(Session& session) {
   TRY_ASSIGN(const auto reservations, all_reservations(store));
   for (const Reservation& reservation : reservations) {
     const auto certificate = find_certificate(session, reservation.number);
-    if (!certificate && reservation.reserved.value > session.now.value - kLateSignatureMs) continue;
+    if (!certificate && reservation.reserved.value > session.deletion_time.value - kLateSignatureMs) continue;
     const bool is_issued = certificate && certificate->exporter() == session.participant &&
                            to_hex(certificate->private_digest()) == reservation.private_digest;
     TRY(is_issued ? approve_reserved(session, reservation) : release_reserved(session, reservation));

@@ -10,8 +10,6 @@ struct CountedTable {
   StoreKind kind{};
   std::string_view table;
   std::string_view label;
-  std::string_view rows = "*";
-  bool is_optional = false;  ///< true if the files of release 0.4.0 lack the table
 };
 
 constexpr std::array kCountedTables{
@@ -21,7 +19,6 @@ constexpr std::array kCountedTables{
     CountedTable{StoreKind::kOffice, "foreign_parties", "foreign parties"},
     CountedTable{StoreKind::kOffice, "remarks", "remarks"},
     CountedTable{StoreKind::kNotes, "notes", "notes"},
-    CountedTable{StoreKind::kNotes, "attachment_parts", "attachments", "DISTINCT attachment", true},
 };
 
 }  // namespace
@@ -40,10 +37,7 @@ Result<RecordCounts> count_records(Store& store) {
   RecordCounts counts;
   for (const CountedTable& counted : kCountedTables) {
     if (counted.kind != store.kind()) continue;
-    TRY_ASSIGN(const bool exists, has_table(store, counted.table));
-    if (!exists && counted.is_optional) continue;
-    TRY_ASSIGN(const auto count,
-               store.number("SELECT count(" + std::string(counted.rows) + ") FROM " + std::string(counted.table)));
+    TRY_ASSIGN(const auto count, store.number("SELECT count(*) FROM " + std::string(counted.table)));
     counts.emplace_back(counted.label, count);
   }
   return counts;

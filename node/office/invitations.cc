@@ -224,10 +224,15 @@ Result<void> match_keys(Session& session) {
   });
 }
 
+/// A link stops working by the session's time. The records say so only later, because that cannot be undone.
+void show_expiry(const Session& session, Invitation& invitation) {
+  if (invitation.state == state::kOpen && invitation.expires <= session.now) invitation.state = state::kExpired;
+}
+
 Result<void> expire_invitations(Session& session) {
   TRY_ASSIGN(const auto due,
              session.store.rows(invitation_of_row, select_invitations("state = 'open' AND expires_ms <= ?"),
-                                {session.now.value}));
+                                {session.deletion_time.value}));
   for (const Invitation& invitation : due)
     TRY(end_invitation(session, invitation, state::kExpired, {.action = "invitation.expire"}));
   return {};
@@ -291,8 +296,12 @@ Result<std::int64_t> cancel_invitations_to(Session& session, const Company& comp
                         {company.trader, company.email});
 }
 
-Result<std::optional<Invitation>> newest_invitation_of(Store& store, std::int64_t person) {
-  return store.first_row(invitation_of_row, select_invitations("person = ? ORDER BY id DESC LIMIT 1"), {person});
+Result<std::optional<Invitation>> newest_invitation_of(Session& session, std::int64_t person) {
+  TRY_ASSIGN(
+      auto invitation,
+      session.store.first_row(invitation_of_row, select_invitations("person = ? ORDER BY id DESC LIMIT 1"), {person}));
+  if (invitation) show_expiry(session, *invitation);
+  return invitation;
 }
 
 Result<void> cancel_invitation(Session& session, std::int64_t id) {
@@ -317,13 +326,16 @@ Result<std::set<std::int64_t>> open_invitation_ids(Store& store) {
 
 Result<std::vector<Invitation>> list_invitations(Session& session) {
   TRY(require_officer(session, "list the invitations"));
-  return session.store.rows(
-      invitation_of_row,
-      select_invitations("(trader != '' AND state IN ('open', 'submitted', 'needs_second_approval')) OR "
-                         "id IN (SELECT id FROM invitations "
-                         "WHERE state IN ('expired', 'cancelled', 'approved') ORDER BY id DESC LIMIT ?) "
-                         "ORDER BY id DESC"),
-      {kClosedRowsMax});
+  TRY_ASSIGN(auto invitations,
+             session.store.rows(
+                 invitation_of_row,
+                 select_invitations("(trader != '' AND state IN ('open', 'submitted', 'needs_second_approval')) OR "
+                                    "id IN (SELECT id FROM invitations "
+                                    "WHERE state IN ('expired', 'cancelled', 'approved') ORDER BY id DESC LIMIT ?) "
+                                    "ORDER BY id DESC"),
+                 {kClosedRowsMax}));
+  for (Invitation& invitation : invitations) show_expiry(session, invitation);
+  return invitations;
 }
 
 Result<Invitation> open_invitation(Session& session, const std::string& token) {
@@ -332,6 +344,7 @@ Result<Invitation> open_invitation(Session& session, const std::string& token) {
   if (!invitation)
     return fail(Reason::NOT_FOUND, "token", "this node does not know this link",
                 "Check that you copied the whole link, or ask your office for a new one.");
+  show_expiry(session, *invitation);
   const bool is_waiting = invitation->state == state::kSubmitted || invitation->state == state::kNeedsSecondApproval;
   if (!is_waiting && (invitation->state == state::kCancelled || invitation->expires <= session.now))
     invitation->name.clear();

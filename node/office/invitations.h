@@ -63,7 +63,7 @@ Result<NewInvitation> invite(Session& session, Invitation wanted, const std::opt
 /// who asks.
 Result<std::int64_t> cancel_invitations_to(Session& session, const Company& company);
 /// Does not check who asks.
-Result<std::optional<Invitation>> newest_invitation_of(Store& store, std::int64_t person);
+Result<std::optional<Invitation>> newest_invitation_of(Session& session, std::int64_t person);
 /// Only for those who can send it. Fails with NOT_FOUND, or with WRONG_STATE if the invitation's key is on the ledger.
 Result<void> cancel_invitation(Session& session, std::int64_t id);
 /// Returns the ids of the invitations whose links are neither cancelled nor used. Does not check who asks.

@@ -127,8 +127,6 @@ CREATE TABLE IF NOT EXISTS activity_cursor (id INTEGER PRIMARY KEY, next_leaf IN
 )";
 
 const char* const kAddedNotesTables = R"(
-CREATE TABLE IF NOT EXISTS attachment_parts (
-  attachment TEXT NOT NULL, part INTEGER NOT NULL, data TEXT NOT NULL, PRIMARY KEY (attachment, part));  -- in base64
 CREATE TABLE IF NOT EXISTS applied_erasures (entry INTEGER PRIMARY KEY);
 )";
 

@@ -46,9 +46,10 @@ Result<void> require_trader(const Session& session, std::string_view action) {
 Result<void> count_daily_use(Session& session, std::string_view things, std::int64_t limit) {
   Store& store = session.store;
   const std::string& user = session.user.code;
-  TRY(store.execute("DELETE FROM daily_uses WHERE at_ms <= ?", {session.now.value - kDayMs}));
+  TRY(store.execute("DELETE FROM daily_uses WHERE at_ms <= ?", {session.deletion_time.value - kDayMs}));
   TRY_ASSIGN(const auto used,
-             store.number("SELECT count(*) FROM daily_uses WHERE things = ? AND user = ?", {things, user}));
+             store.number("SELECT count(*) FROM daily_uses WHERE things = ? AND user = ? AND at_ms > ?",
+                          {things, user, session.now.value - kDayMs}));
   if (used >= limit)
     return fail(Reason::RECORD_FULL, std::string(things),
                 ledger::concat({"you can send at most ", std::to_string(limit), " ", things, " in 24 hours"}),

@@ -3,8 +3,10 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <filesystem>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -58,7 +60,7 @@ struct Session {
   Store& store;
   const StateReader& ledger;  ///< the final state
   std::string participant;    ///< the code of the node's participant
-  TimeMs now;                 ///< the machine's time, because the ledger's clock may be simulated
+  TimeMs now;                 ///< dates new records and ends access; never the ledger's clock, which may be simulated
   User user = {};
   std::string chain_id = {};  ///< the network's 32-byte id, which a new key's proof covers
   VisitNewRecords visit_new_records = [](std::string_view, const auto&) { return Result<void>(); };
@@ -72,7 +74,26 @@ struct Session {
   /// Like `visit_new_records`, but visits every record with the prefix.
   VisitNewRecords visit_all_records = {};
   std::int64_t retention_years = 0;  ///< how long closed records are kept; 0 keeps them for ever
+  /// The time by which anything is deleted or ended for good because of its age. A wrong clock cannot advance it.
+  TimeMs deletion_time = {};
+  std::filesystem::path data_dir = {};  ///< the folder with the two stores and the attachments
+  /// Returns how many events these keys, in hex, have signed on the ledger since a time of its clock. Fails with
+  /// UNAVAILABLE. Only an administrator's erasure and its review need it.
+  std::function<Result<std::int64_t>(const std::set<std::string>& keys, TimeMs since)> count_signatures = {};
 };
+
+/// Returns what `read` finds in one transaction of the notes file. Fails like Session::use_notes.
+template <typename Value>
+Result<Value> read_notes(Session& session, const std::function<Result<Value>(Store&)>& read) {
+  Value value{};
+  TRY(session.use_notes(false, [&](Store& notes) {
+    return notes.read([&]() -> Result<void> {
+      TRY_ASSIGN(value, read(notes));
+      return {};
+    });
+  }));
+  return value;
+}
 
 /// Brings the states of invitations and applications up to date with the ledger and the time, and stores the consignees
 /// of newly approved applications as foreign parties. It recognizes both by their digests, so it also corrects a store

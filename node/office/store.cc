@@ -1,8 +1,15 @@
 #include "node/office/store.h"
 
+#include <unistd.h>
+
 #include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <system_error>
 
 #include "node/office/schema.h"
+#include "node/office/write_turn.h"
+#include "proto/base/disk_reserve.h"
 #include "proto/base/files.h"
 
 namespace kimberlite::office {
@@ -12,6 +19,27 @@ namespace {
 /// a record in each interval, on average, from this time on.
 constexpr TimeMs kIdClockStart{1'767'225'600'000};  // 2026-01-01T00:00:00Z
 constexpr std::int64_t kIdClockIntervalMs = 100;
+/// Rewriting a file needs a temporary copy, and another in the write-ahead log.
+constexpr std::uint64_t kRewriteCopies = 2;
+/// Writers wait while the write-ahead log is emptied, so that gives up on a reader long before they do.
+constexpr std::int64_t kReaderWaitMs = 1'000;
+
+/// A node has one file of each kind.
+WriteTurn& write_turn_of(StoreKind kind) {
+  static std::array<WriteTurn, 2> turns;
+  return turns.at(static_cast<std::size_t>(kind));
+}
+
+/// Chooses as SQLite does: https://sqlite.org/tempfiles.html#temporary_file_storage_locations
+std::filesystem::path sqlite_temporary_folder() {
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): the node never changes its environment
+  const char* const folders[] = {std::getenv("SQLITE_TMPDIR"), std::getenv("TMPDIR"), "/var/tmp", "/usr/tmp", "/tmp"};
+  std::error_code ignored;
+  for (const char* folder : folders)
+    if (folder != nullptr && std::filesystem::is_directory(folder, ignored) && ::access(folder, W_OK | X_OK) == 0)
+      return folder;
+  return ".";
+}
 
 /// SQLite reports a missing table or column as an error of the statement. The statements here are fixed, so it means
 /// that the file is not the office's store.
@@ -34,10 +62,10 @@ Result<Store> Store::connect(const std::filesystem::path& file, StoreKind kind, 
   TRY(store.execute("PRAGMA synchronous = EXTRA"));
   TRY(store.execute("PRAGMA secure_delete = ON"));
   TRY_ASSIGN(const auto format, store.number("PRAGMA user_version"));
-  if (format <= kStoreFormat) return store;
+  if (format <= newest_format(kind)) return store;
   return fail(Reason::STORE_NEWER_FORMAT, file.string(),
               "the file has format " + std::to_string(format) + ", but this release reads only format " +
-                  std::to_string(kStoreFormat));
+                  std::to_string(newest_format(kind)));
 }
 
 Result<Store> Store::open(const std::filesystem::path& file, StoreKind kind, tables::Database::Mode mode) {
@@ -66,9 +94,14 @@ Result<void> Store::add_missing_tables() {
   });
 }
 
-// The notes have photographs, so a backup reads them for a long time. With a write-ahead log, that blocks no writer.
+Result<void> Store::raise_format() {
+  TRY_ASSIGN(const auto format, number("PRAGMA user_version"));
+  if (format == newest_format(kind_)) return {};
+  return transact([this] { return execute("PRAGMA user_version = " + std::to_string(newest_format(kind_))); });
+}
+
 Result<void> Store::set_journal_mode() {
-  return kind_ == StoreKind::kNotes ? execute("PRAGMA journal_mode = WAL") : Result<void>();
+  return execute("PRAGMA journal_mode = WAL");
 }
 
 Result<bool> Store::has_tables() {
@@ -84,16 +117,18 @@ Result<void> Store::create_tables() {
   if (objects != 0) return other_kind_of_database();
   if (kind_ == StoreKind::kNotes) return with_store_error(database_.run(kNotesTables));
   TRY(with_store_error(database_.run(kOfficeTables)));
-  return execute("PRAGMA user_version = " + std::to_string(kStoreFormat));
+  return execute("PRAGMA user_version = " + std::to_string(newest_format(kind_)));
 }
 
 Result<void> Store::transact(const Work& work) {
-  return run_transaction("BEGIN IMMEDIATE", work);
+  return write_turn_of(kind_).run([&] { return run_transaction("BEGIN IMMEDIATE", work); });
 }
 
 Result<void> Store::read(const Work& work) {
+  // This makes the first write fail with STORE_IO, because it needs the turn.
+  TRY(execute("PRAGMA query_only = ON"));
   const auto result = run_transaction("BEGIN", work);
-  // A reader that starts to write cannot wait for another writer, so SQLite fails it at once.
+  TRY(execute("PRAGMA query_only = OFF"));
   return result || result.error().reason != Reason::STORE_IO ? result : transact(work);
 }
 
@@ -124,6 +159,35 @@ Result<std::int64_t> Store::write_count() {
 Result<void> Store::check_integrity() {
   TRY_ASSIGN(const auto is_intact, number("SELECT integrity_check = 'ok' FROM pragma_integrity_check LIMIT 1"));
   return is_intact != 0 ? Result<void>() : fail(Reason::STORE_CORRUPT, "sqlite", "the file is damaged");
+}
+
+Result<void> Store::check_write_lock() {
+  return transact([] { return Result<void>(); });
+}
+
+// Overwriting deleted rows is not enough: earlier releases did not, and SQLite leaves copies when it moves rows.
+Result<void> Store::rewrite(const std::filesystem::path& folder) {
+  // While a reader blocks the checkpoint, each attempt would add a copy of the file to the write-ahead log.
+  TRY(empty_write_ahead_log());
+  TRY_ASSIGN(const auto used_bytes, number("SELECT (page_count - freelist_count) * page_size "
+                                           "FROM pragma_page_count, pragma_freelist_count, pragma_page_size"));
+  TRY(check_disk_reserve(folder, static_cast<std::uint64_t>(used_bytes) * kRewriteCopies));
+  TRY(check_disk_reserve(sqlite_temporary_folder(), static_cast<std::uint64_t>(used_bytes)));
+  TRY(write_turn_of(kind_).run([this] { return execute("VACUUM"); }));
+  return empty_write_ahead_log();
+}
+
+Result<void> Store::empty_write_ahead_log() {
+  return write_turn_of(kind_).run([this]() -> Result<void> {
+    TRY_ASSIGN(const auto usual_wait_ms, number("PRAGMA busy_timeout"));
+    TRY(execute("PRAGMA busy_timeout = " + std::to_string(kReaderWaitMs)));
+    const auto is_blocked = number("PRAGMA wal_checkpoint(TRUNCATE)");
+    TRY(execute("PRAGMA busy_timeout = " + std::to_string(usual_wait_ms)));
+    TRY(is_blocked);
+    if (*is_blocked == 0) return {};
+    return fail(Reason::STORE_IO, std::string(file_name(kind_)),
+                "another program, such as a backup, is reading " + std::string(file_name(kind_)), "Let it finish.");
+  });
 }
 
 Result<void> Store::skip_ids(TimeMs now) {

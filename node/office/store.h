@@ -1,6 +1,7 @@
 // The two SQLite files with an office's private data. One has its records: companies, invitations, applications and
 // remarks. The other has its notes. They are not on the ledger and no other node has them, so only a backup can restore
-// them. Not thread-safe: each thread opens its own Store, and SQLite's locks keep their transactions apart.
+// them. Both have a write-ahead log, so a reader never blocks a writer. Not thread-safe: each thread opens its own
+// Store, and their writes take turns.
 #pragma once
 
 #include <cstdint>
@@ -28,8 +29,11 @@ inline constexpr std::string_view kNotesFileName = "notes.sqlite";
 constexpr std::string_view file_name(StoreKind kind) {
   return kind == StoreKind::kOffice ? kStoreFileName : kNotesFileName;
 }
-/// The format of the office's records that this release writes, which is stored as SQLite's `user_version`.
-inline constexpr std::int64_t kStoreFormat = 1;
+/// Returns the newest format of the file, which is stored as SQLite's `user_version`. The notes get theirs only when
+/// the node has attachments in files, so that other nodes can return to release 0.5.0.
+constexpr std::int64_t newest_format(StoreKind kind) {
+  return kind == StoreKind::kOffice ? 1 : 2;
+}
 
 /// The values of a statement's parameters, in order.
 using Parameters = std::initializer_list<std::variant<std::int64_t, std::string_view>>;
@@ -48,6 +52,8 @@ class Store {
 
   /// Adds the tables that a file of an earlier release lacks. It writes only if one is missing.
   Result<void> add_missing_tables();
+  /// Gives the file its newest format, which earlier releases refuse. It writes only if the file has another.
+  Result<void> raise_format();
 
   /// Runs `work` with the write lock. Its changes are on disk if this call succeeds, and are undone otherwise.
   /// Transactions cannot be nested.
@@ -63,6 +69,11 @@ class Store {
   Result<void> check_integrity();
   /// Gives the file the kind of journal with which a node uses it. A backup's copy may have another.
   Result<void> set_journal_mode();
+  /// Takes the write lock, and releases it. Fails with the system code EBUSY if another program keeps it.
+  Result<void> check_write_lock();
+  /// Rewrites the file, which is in `folder`, so that it has no trace of deleted rows and no free space. Call it
+  /// outside a transaction. Fails like check_disk_reserve(), and with STORE_IO if another program is reading the file.
+  Result<void> rewrite(const std::filesystem::path& folder);
   /// Makes all later ids higher than any that another copy of this file can have assigned before `now`.
   Result<void> skip_ids(TimeMs now);
 
@@ -92,6 +103,7 @@ class Store {
   static Result<Store> connect(const std::filesystem::path& file, StoreKind kind, tables::Database::Mode mode);
   Result<bool> has_tables();
   Result<void> create_tables();
+  Result<void> empty_write_ahead_log();
   Result<void> run_transaction(std::string_view begin, const Work& work);
   Result<void> run_and_count(const Work& work);
 

@@ -191,3 +191,24 @@ test('a company’s start page warns if its address is that of a removed person'
   await administrator.click('main a[href="/company"]');
   await administrator.find('[name=email]');
 });
+
+test('the administrator who removed a recent signer needs the other one to erase the name', async () => {
+  const reviewAs = async (letter) => {
+    await signInAs(letter);
+    await administrator.visit(`http://${node}/privacy`);
+    await administrator.press('Erase a company or person');
+    const choices = await administrator.run(
+        'return [...document.querySelectorAll("[name=party] option")].map(({text, value}) => ({text, value}))');
+    // The invitation to the wrong address has left an earlier person of this name.
+    await administrator.choose('party', choices.findLast(({text}) => text.startsWith(name)).value);
+    await administrator.press('Review the erasure');
+    await administrator.see('Signatures by this person in the last three years: 1.');
+  };
+  await reviewAs('B');
+  await administrator.see('One administrator alone cannot erase');
+  assert.doesNotMatch(await administrator.text(), /Erase permanently/);
+  await reviewAs('A');
+  await administrator.click('[name=confirmed]');
+  await administrator.press('Erase permanently');
+  await administrator.find('#erasures .tag.done');
+});

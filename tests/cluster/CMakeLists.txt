@@ -63,9 +63,10 @@ endfunction()
 foreach(script IN ITEMS
     alerts connect cutting_centre few_governments founding line_ends localnet peers proven_totals recorded_trade safeguards
     sample token concerns/agreement keys/card keys/proven_keys keys/theft keys/viewing_keys
-    operations/backup operations/backup_options operations/generated_client operations/later_peer operations/locked_office
+    operations/attachment_backups operations/backup operations/backup_options
+    operations/generated_client operations/later_peer operations/locked_office
     operations/mirror operations/monitor operations/outage operations/reload operations/setup_command
-    operations/web_proxy private_data/losses private_data/mishaps reading/workbook
+    operations/web_proxy private_data/full_disk private_data/losses private_data/mishaps private_data/years reading/workbook
     submitting/company_names submitting/corrections submitting/paper_history submitting/restrictions
     submitting/ways_in submitting/weekly_import)
   kimberlite_script_test(${script})
@@ -74,6 +75,9 @@ kimberlite_script_test(confidential/commands confidential_commands)
 kimberlite_script_test(confidential/examples confidential_examples)
 kimberlite_script_test(documents/commands document_commands)
 kimberlite_script_test(submitting/confidential confidential_import)
+
+# These tests mount a small disk.
+set_tests_properties(full_disk years PROPERTIES SKIP_REGULAR_EXPRESSION "this machine permits no mounts")
 
 # The agreement test must notice a client whose reviews ignore one kind of concern.
 add_executable(kimberlite_ignoring_parcels $<TARGET_OBJECTS:kimberlite>)

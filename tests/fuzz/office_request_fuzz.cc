@@ -5,6 +5,7 @@
 #include <absl/strings/str_replace.h>
 
 #include <boost/json.hpp>
+#include <filesystem>
 #include <sstream>
 
 #include "edits.h"
@@ -13,6 +14,7 @@
 #include "proto/base/json_object.h"
 #include "proto/text/message_json.h"
 #include "tests/world/ledger.h"
+#include "tests/world/temporary_folder.h"
 
 namespace {
 
@@ -36,10 +38,13 @@ User user_of(char digit) {
   return digit == '4' ? User{User::Role::kOfficer, "BW", test::root("BW").public_key().hex(), true} : User{};
 }
 
-Session session_of(const User& user, Store& store, Store& notes) {
+Session session_of(const User& user, Store& store, Store& notes, const std::filesystem::path& data_dir) {
   static const test::World kWorld = world_with_certificate();
   Session session{store, kWorld.state(), "BW", kWorld.now(), user, std::string(test::world_chain_id().view())};
   session.position.block_time = kWorld.now();
+  session.deletion_time = kWorld.now();
+  session.data_dir = data_dir;
+  session.count_signatures = [](const auto& keys, TimeMs /*since*/) { return std::ssize(keys); };
   session.use_notes = [&notes](bool /*is_write*/, const auto& work) { return work(notes); };
   session.visit_all_records = [](std::string_view prefix, const auto& visit) -> Result<void> {
     for (const auto& [key, value] : kWorld.state().records())
@@ -68,6 +73,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (input.contains(kPrivateName)) return 0;
   Store store = store_with_private_company();
   Store notes = Store::create({}, StoreKind::kNotes).value();
+  const test::TemporaryFolder folder;
   std::string random_id;
   std::istringstream lines(input);
   std::string line;
@@ -77,7 +83,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const std::string_view text = filled;
     const std::size_t space = text.find(' ');
     const bool is_post = space != std::string_view::npos;
-    Session session = session_of(user, store, notes);
+    Session session = session_of(user, store, notes, folder.path());
     const auto response =
         respond(session, {text.substr(0, space), is_post, is_post ? text.substr(space) : ""}, nullptr);
     if (!response) {

@@ -4,10 +4,15 @@
 
 #include <absl/strings/ascii.h>
 #include <algorithm>
+#include <chrono>
+#include <functional>
+#include <set>
 #include "kimberlite/v1/state.pb.h"
 #include "node/api/caller.h"
 #include "node/api/http/check_rate_limiter.h"
+#include "node/api/http/http_tables.h"
 #include "node/ledger/transaction.h"
+#include "node/office/erasure/party.h"
 #include "node/office/request_fields.h"
 #include "node/office/requests.h"
 #include "node/runtime/platform/clock.h"
@@ -32,6 +37,26 @@ Result<office::User> admit_to_records(const HttpBackend& backend, const ApiReque
   return office_user(backend, reader);
 }
 
+Result<std::int64_t> count_signed_events(const HttpBackend& backend, const std::set<std::string>& keys, TimeMs since) {
+  // The office's writers wait meanwhile.
+  constexpr std::chrono::seconds kTablesWait{2};
+  const TableWait wait{.height = backend.snapshot()->tip().height.value,
+                       .deadline = std::chrono::steady_clock::now() + kTablesWait};
+  const auto count = [&]() -> Result<std::int64_t> {
+    TRY_ASSIGN(const auto opened, open_tables(backend, {.scope = access::AccessScope::kEverything}, wait));
+    // No index has the times, so the inner query finds where the period begins in the log.
+    TRY_ASSIGN(auto events, opened.database->prepare(
+                                "SELECT count(*) FROM events WHERE public_key IN (SELECT value FROM json_each(?)) "
+                                "AND log_index > coalesce((SELECT log_index FROM events WHERE at < ? "
+                                "ORDER BY log_index DESC LIMIT 1), -1)"));
+    TRY(events.bind(0, office::sql_list(keys)).bind(1, format_time(since)).step());
+    return events.number(0);
+  }();
+  if (count) return count;
+  return fail(Reason::UNAVAILABLE, "tables",
+              "the node cannot count this person's signatures until its tables are current", "Try again in a minute.");
+}
+
 Result<boost::json::object> apply_office_request(const HttpBackend& backend, const ApiRequest& request) {
   const std::string_view target = std::string_view(request.target).substr(kOfficePrefix.size());
   const bool needs_key = !office::check_signed_in({}, target);
@@ -40,6 +65,7 @@ Result<boost::json::object> apply_office_request(const HttpBackend& backend, con
   TRY(backend.use_office(request.is_post, [&](office::Session& session) -> Result<void> {
     session.user = user;
     session.is_mail_failing = backend.is_mail_failing;
+    session.count_signatures = std::bind_front(count_signed_events, std::cref(backend));
     TRY_ASSIGN(response, office::respond(session, {target, request.is_post, request.body}, backend.send_notice));
     return {};
   }));

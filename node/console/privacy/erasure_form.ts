@@ -38,12 +38,15 @@ function confirmation(ledger: Ledger, party: Party): HTMLElement {
 function openReview(ledger: Ledger, party: Party, label: string, review: ErasureReview): void {
   const obstacles = [
     review.has_valid_key ? translate('erasure_needs_revocation') : null,
-    review.needs_other_administrator ? translate('erasure_needs_other') : null,
+    review.needs_other_administrator ?
+        translate(review.has_self_entered_mentions ? 'erasure_needs_other' : 'erasure_needs_second') :
+        null,
     listed('erasure_open_discrepancies', review.open_discrepancies),
     listed('erasure_open_applications', review.open_applications),
   ].filter(Boolean);
   const warnings = [
     ['company', 'foreign'].includes(party.kind) ? translate('erasure_three_years') : null,
+    review.recent_signatures > 0 ? translate('erasure_signatures', {number: count(review.recent_signatures)}) : null,
     listed('erasure_searched', review.searched),
     listed('erasure_too_short', review.too_short),
     listed('erasure_shared', review.shared),

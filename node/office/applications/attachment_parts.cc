@@ -1,135 +1,115 @@
 #include "node/office/applications/attachment_parts.h"
 
-#include <filesystem>
-#include <functional>
-#include <set>
 #include <utility>
 
+#include "node/office/applications/attachments_in_notes.h"
 #include "node/office/counts.h"
-#include "proto/base/encoding.h"
-#include "proto/crypto/digest.h"
+#include "proto/base/files.h"
 
 namespace kimberlite::office {
 namespace {
 
-/// Runs `work` in a transaction of the notes file. An error of that file must not pass for one of the office's records.
+Attachment listed_attachment_of_row(const tables::Statement& row) {
+  return {.id = row.text(0), .size = row.number(1), .sha256 = row.text(2)};
+}
+
+/// An error of the files or the notes must not pass for one of the office's records, and must name no path.
 template <typename Value>
-Result<Value> with_parts(Session& session, bool is_write, const std::function<Result<Value>(Store&)>& work) {
-  if (!session.use_notes)
-    return std::unexpected(error_for_user({Reason::STORE_IO, "notes", "there is no such file"}, StoreKind::kNotes));
-  Value value{};
-  const auto done = session.use_notes(is_write, [&](Store& notes) {
-    const auto run = [&]() -> Result<void> {
-      TRY_ASSIGN(value, work(notes));
-      return {};
-    };
-    return is_write ? notes.transact(run) : notes.read(run);
-  });
-  if (!done) return std::unexpected(error_for_user(done.error(), StoreKind::kNotes));
-  return value;
+Result<Value> for_uploader(Result<Value> result) {
+  if (result) return result;
+  Error& error = result.error();
+  if (is_out_of_space(error))
+    return fail(Reason::RECORD_FULL, "attachments", "this node's disk is nearly full, so it accepts no attachments",
+                "Ask your office to free some space.");
+  if (error.reason == Reason::WRONG_DIGEST) error.reason = Reason::BAD_REQUEST;
+  if (error_for_user(error).reason == error.reason) return result;
+  return fail(Reason::UNAVAILABLE, "notes", "this node cannot read or write its attachments or its notes file",
+              "Ask its operator to run `kimberlited doctor`.");
 }
 
-std::string text_of_part_row(const tables::Statement& row) {
-  return row.text(0);
-}
-
-Attachment digest_of_attachment_row(const tables::Statement& row) {
-  return {.id = row.text(0), .sha256 = row.text(1)};
-}
-
-Result<std::int64_t> count_parts_in(Store& notes, const Attachment& file) {
-  return notes.number("SELECT count(*) FROM attachment_parts WHERE attachment = ?", {file.id});
-}
-
-Result<bool> has_announced_digest(Store& notes, const Attachment& file) {
-  Sha256 digest;
-  TRY(notes.for_each_row("SELECT data FROM attachment_parts WHERE attachment = ? ORDER BY part", {file.id},
-                         [&](const tables::Statement& row) { digest.add(from_base64(row.text(0)).value_or("")); }));
-  return digest.finish().hex() == file.sha256;
-}
-
-Result<std::int64_t> keep_intact_parts(Store& notes, const Attachment& file) {
-  TRY_ASSIGN(const auto count, count_parts_in(notes, file));
-  TRY_ASSIGN(const auto last, notes.number("SELECT max(part) FROM attachment_parts WHERE attachment = ?", {file.id}));
-  TRY_ASSIGN(const bool is_intact,
-             count < file.parts() ? Result<bool>(count == last) : has_announced_digest(notes, file));
-  if (is_intact) return count;
-  TRY(notes.execute("DELETE FROM attachment_parts WHERE attachment = ?", {file.id}));
-  return 0;
-}
-
-Result<void> check_disk_reserve(Store& notes) {
-  TRY_ASSIGN(const auto path, notes.first_row(text_of_part_row, "SELECT file FROM pragma_database_list LIMIT 1", {}));
-  std::error_code unknown;
-  const auto space = std::filesystem::space(path.value_or(""), unknown);
-  if (unknown || std::cmp_greater_equal(space.available, kDiskReserveBytes)) return {};
-  return fail(Reason::RECORD_FULL, "attachments", "this node's disk is nearly full, so it accepts no attachments",
-              "Ask your office to free some space.");
+/// Completes the move of an attachment that is about to change, so that only its file counts.
+Result<void> move_before_change(Session& session, const Attachment& file) {
+  TRY_ASSIGN(const auto parts,
+             read_notes<std::int64_t>(session, [&](Store& notes) { return count_parts_in_notes(notes, file.id); }));
+  return parts == 0 ? Result<void>() : move_out_of_notes(session, file.id);
 }
 
 }  // namespace
 
-Result<std::int64_t> count_stored_parts(Session& session, const Attachment& file) {
-  return with_parts<std::int64_t>(session, false, [&](Store& notes) { return count_parts_in(notes, file); });
+Result<std::vector<Attachment>> listed_attachments(Store& records) {
+  TRY_ASSIGN(const bool has_files, has_table(records, "attachments"));
+  if (!has_files) return std::vector<Attachment>();
+  TRY_ASSIGN(auto files, records.rows(listed_attachment_of_row, "SELECT id, size, sha256 FROM attachments"));
+  // A backup runs as root, and the node's account can change the records.
+  std::erase_if(files, [](const Attachment& file) { return !is_attachment_id(file.id); });
+  return files;
+}
+
+Result<std::optional<Attachment>> find_listed_attachment(Store& records, const std::string& id) {
+  return records.first_row(listed_attachment_of_row, "SELECT id, size, sha256 FROM attachments WHERE id = ?", {id});
+}
+
+// Parts move only from the notes to a file, so a second look at the file cannot miss them.
+Result<bool> has_all_parts(Session& session, const Attachment& file) {
+  const AttachmentFiles files(session.data_dir);
+  if (files.has(file)) return true;
+  const auto count = [&](Store& notes) { return count_parts_in_notes(notes, file.id); };
+  TRY_ASSIGN(const auto parts, for_uploader(read_notes<std::int64_t>(session, count)));
+  return parts == file.parts() || files.has(file);
+}
+
+// The caller has the records' write lock, so no part moves meanwhile.
+Result<std::optional<std::string>> find_part(Session& session, const Attachment& file, std::int64_t part) {
+  TRY_ASSIGN(auto bytes, for_uploader(AttachmentFiles(session.data_dir).read_part(file, part)));
+  if (bytes) return bytes;
+  const auto read = [&](Store& notes) { return read_part_in_notes(notes, file.id, part); };
+  return for_uploader(read_notes<std::optional<std::string>>(session, read));
 }
 
 Result<std::int64_t> discard_damaged_parts(Session& session, const Attachment& file) {
-  return with_parts<std::int64_t>(session, true, [&](Store& notes) { return keep_intact_parts(notes, file); });
+  const AttachmentFiles files(session.data_dir);
+  TRY(for_uploader(move_before_change(session, file)));
+  TRY(for_uploader(files.remove_if_damaged(file)));
+  return files.count_parts(file);
 }
 
 Result<std::int64_t> store_part(Session& session, const Attachment& file, std::int64_t part, std::string_view bytes) {
-  bool is_discarded = false;
-  const auto append = [&](Store& notes) -> Result<std::int64_t> {
-    TRY_ASSIGN(const auto count, count_parts_in(notes, file));
-    if (part != count + 1) return count;
-    TRY(check_disk_reserve(notes));
-    TRY(notes.execute("INSERT OR IGNORE INTO attachment_parts VALUES (?, ?, ?)", {file.id, part, to_base64(bytes)}));
-    TRY_ASSIGN(const auto kept, keep_intact_parts(notes, file));
-    is_discarded = kept == 0;
-    return kept;
-  };
-  TRY_ASSIGN(const auto stored, with_parts<std::int64_t>(session, true, append));
-  if (!is_discarded) return stored;
-  return fail(Reason::BAD_REQUEST, "sha256", "the uploaded parts do not have the digest that was given for the file",
-              "Upload the file again.");
-}
-
-Result<std::optional<std::string>> find_part(Session& session, const Attachment& file, std::int64_t part) {
-  return with_parts<std::optional<std::string>>(session, false, [&](Store& notes) {
-    return notes.first_row(text_of_part_row, "SELECT data FROM attachment_parts WHERE attachment = ? AND part = ?",
-                           {file.id, part});
-  });
+  const AttachmentFiles files(session.data_dir);
+  if (files.count_parts(file) == 0) TRY(for_uploader(move_before_change(session, file)));
+  if (const std::int64_t stored = files.count_parts(file); part != stored + 1) return stored;
+  if (part == 1) TRY(for_uploader(bar_earlier_releases(session)));
+  TRY(for_uploader(files.append(file, bytes)));
+  return part;
 }
 
 Result<void> remove_unlisted_parts(Session& session) {
-  if (!session.use_notes) return {};
   std::set<std::string> listed;
   TRY(session.store.for_each_row("SELECT id FROM attachments", {},
                                  [&](const tables::Statement& row) { listed.insert(row.text(0)); }));
-  const auto remove = [&](Store& notes) -> Result<bool> {
-    TRY_ASSIGN(const auto stored, notes.rows(text_of_part_row, "SELECT DISTINCT attachment FROM attachment_parts"));
-    for (const std::string& id : stored)
-      if (!listed.contains(id)) TRY(notes.execute("DELETE FROM attachment_parts WHERE attachment = ?", {id}));
-    return true;
-  };
-  TRY(with_parts<bool>(session, true, remove));
-  return {};
+  TRY(for_uploader(remove_from_notes_all_except(session, listed)));
+  return for_uploader(AttachmentFiles(session.data_dir).remove_all_except(listed));
 }
 
-Result<LostAttachments> find_lost_attachments(Store& records, Store& notes) {
+Result<LostAttachments> find_lost_attachments(Store& records, Store& notes, const AttachmentFiles& files,
+                                              const std::optional<std::set<std::string>>& suspects) {
   LostAttachments lost;
-  TRY_ASSIGN(const bool has_files, has_table(records, "application_attachments"));
-  TRY_ASSIGN(const bool has_parts, has_table(notes, "attachment_parts"));
-  if (!has_files) return lost;
-  TRY_ASSIGN(const auto files, records.rows(digest_of_attachment_row,
-                                            "SELECT id, sha256 FROM attachments WHERE id IN "
-                                            "(SELECT attachment FROM application_attachments)"));
-  for (const Attachment& file : files) {
-    TRY_ASSIGN(const bool is_intact, has_parts ? has_announced_digest(notes, file) : Result<bool>(false));
-    if (is_intact) continue;
+  TRY_ASSIGN(const auto listed, listed_attachments(records));
+  for (const Attachment& file : listed) {
+    if (suspects && !suspects->contains(file.id)) continue;
+    // In this order, the check misses neither a file that is moved, nor one that is uploaded and submitted meanwhile.
+    const auto application_of_file = [&] {
+      return records.number("SELECT max(application) FROM application_attachments WHERE attachment = ?", {file.id});
+    };
+    TRY_ASSIGN(const auto submitted, application_of_file());
+    if (submitted == 0) continue;
+    std::string in_notes;
+    TRY(notes.read([&]() -> Result<void> {
+      TRY_ASSIGN(in_notes, read_attachment_in_notes(notes, file.id));
+      return {};
+    }));
+    if (file.has_content(in_notes) || files.read_intact(file)) continue;
     // This finds nothing if the node has erased the file meanwhile.
-    TRY_ASSIGN(const auto application,
-               records.number("SELECT max(application) FROM application_attachments WHERE attachment = ?", {file.id}));
+    TRY_ASSIGN(const auto application, application_of_file());
     if (application != 0) lost.emplace(file.id, application);
   }
   return lost;

@@ -120,7 +120,7 @@ Result<std::string> download_part(Session& session, const std::string& id, std::
   TRY_ASSIGN(auto data, find_part(session, found->file, part));
   if (!data)
     return fail(Reason::NOT_FOUND, "part", "this node has lost the file",
-                "Ask the applicant to upload it again, or the node's operator to restore the notes from a backup.");
+                "Ask the applicant to upload it again, or the node's operator to restore it from a backup.");
   TRY(log_attachment_download(session, *found, application, part));
   return *std::move(data);
 }
@@ -130,13 +130,13 @@ Result<void> remove_unused_attachments(Session& session) {
                                                     "DELETE FROM attachments WHERE created_ms <= ? AND id NOT IN "
                                                     "(SELECT attachment FROM application_attachments) "
                                                     "RETURNING id, name, size, sha256, trader",
-                                                    {session.now.value - kUnusedAttachmentMs}));
+                                                    {session.deletion_time.value - kUnusedAttachmentMs}));
   for (const OwnedAttachment& owned : removed)
     TRY(log_activity(
         session.store, User{}, session.now,
         {.action = "attachment.discard", .trader = owned.trader, .before = {{"attachment_id", owned.file.id}}}));
   // A restore may yet be undone, and the newer records list more files. But any of those may be an erased party's.
-  TRY_ASSIGN(const auto gaps, recent_gaps(session.store, session.now));
+  TRY_ASSIGN(const auto gaps, recent_gaps(session.store, session.deletion_time));
   TRY_ASSIGN(
       const auto erasures,
       session.store.number("SELECT count(*) FROM erasures WHERE state = 'pending' AND kind IN ('company', 'foreign')"));

@@ -36,7 +36,7 @@ Result<Upload> continue_upload(Session& session, const std::string& id, std::int
 /// Fails with NOT_FOUND unless the user is the trader that uploaded the file.
 Result<Attachment> load_own_attachment(Session& session, const std::string& id);
 
-/// Returns a part in base64, and logs the download. The caller must check the file's digest. Fails with NOT_FOUND if
+/// Returns the bytes of a part, and logs the download. The caller must check the file's digest. Fails with NOT_FOUND if
 /// no application that the user can see has the file, or if the part is missing, and with RECORD_FULL at the limit.
 Result<std::string> download_part(Session& session, const std::string& id, std::int64_t part);
 

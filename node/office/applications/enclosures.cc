@@ -45,8 +45,8 @@ Result<void> check_attached_files(Session& session, const std::vector<AttachedFi
     const std::string field = "attachments[" + std::to_string(seen.size()) + "].id";
     if (!seen.insert(file.id).second)
       return fail(Reason::BAD_REQUEST, field, "the file " + file.name + " is attached twice", "Remove one entry.");
-    TRY_ASSIGN(const auto stored, count_stored_parts(session, file));
-    if (stored != file.parts())
+    TRY_ASSIGN(const bool is_complete, has_all_parts(session, file));
+    if (!is_complete)
       return fail(Reason::WRONG_STATE, field, "the office does not have all of the file " + file.name,
                   "Attach it again, or remove it.");
   }

@@ -8,6 +8,7 @@
 
 #include "node/office/activity/activity.h"
 #include "node/office/erasure/free_texts.h"
+#include "node/office/erasure/recent_signatures.h"
 
 namespace kimberlite::office {
 namespace {
@@ -233,6 +234,12 @@ Result<ErasureEffect> review_erasure(Session& session, const Party& party) {
 
 Result<void> erase_party(Session& session, const Party& party, const std::string& request_id) {
   TRY(check_erasable(session, party));
+  TRY_ASSIGN(const auto signatures, recent_signatures_of(session, party));
+  if (signatures.need_other_administrator)
+    return fail(Reason::WRONG_STATE, "subject",
+                "this person has signed events in the last three years, and one administrator alone cannot take the "
+                "name from them",
+                "Ask the holder of the root key. If you removed the person, another administrator can do it too.");
   ErasurePlan plan{.request_id = request_id};
   TRY_ASSIGN(plan.details, details_of(session, party));
   TRY_ASSIGN(const auto effect, dry_run_erasure(session, party, plan));

@@ -31,8 +31,8 @@ struct ErasureEffect {
 /// Returns what erase_party() would do if nothing were in its way, and changes nothing. Fails with NOT_FOUND if no
 /// record has a foreign party of that name.
 Result<ErasureEffect> review_erasure(Session& session, const Party& party);
-/// Fails like review_erasure(), with WRONG_STATE if there is an obstacle or ErasedMentions::has_self_entered, and
-/// with UNAVAILABLE if the ledger may be behind.
+/// Fails like review_erasure(), with WRONG_STATE if there is an obstacle, ErasedMentions::has_self_entered or
+/// RecentSignatures::need_other_administrator, and with UNAVAILABLE if the ledger may be behind.
 Result<void> erase_party(Session& session, const Party& party, const std::string& request_id);
 /// Like erase_party(), but leaves the mentions in other records to expire with those, because nobody reviews them.
 Result<void> erase_expired_party(Session& session, const Party& party);

@@ -21,7 +21,6 @@ constexpr TableDeclaration kDeclaredTables[] = {
     {"application_references", "private_digest kind", "applications", "", "text"},
     {"inspections", "number private_digest officer_key", "applications", "", "finding"},
     {"attachments", "id trader sha256", "attachments", "", "name"},
-    {"attachment_parts", "attachment", "attachments", "data", "", StoreKind::kNotes},
     {"remarks", "number trader kind", "remarks", "", "text response"},
     {"notes", "about at public_key", "notes", "picture", "text", StoreKind::kNotes},
     {"activity", "actor_key actor_role actor_code action subject trader", "activity",

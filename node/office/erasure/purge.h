@@ -4,7 +4,6 @@
 #pragma once
 
 #include <cstdint>
-#include <filesystem>
 #include <functional>
 #include <string>
 #include <vector>
@@ -29,16 +28,11 @@ struct Erasure {
 /// newest first. Fails as the store does.
 Result<std::vector<Erasure>> list_erasures(Store& store);
 
-/// The places outside the stores that can have erased text.
-struct OtherCopies {
-  std::filesystem::path data_dir;
-  /// Returns true if e-mail to this trader or to the staff, written up to `until`, may still wait. It may be null.
-  std::function<bool(const std::string& trader, TimeMs until)> has_waiting_mail = {};
-};
+/// Returns true if e-mail to this trader or to the staff, written up to `until`, may still wait. It may be null.
+using HasWaitingMail = std::function<bool(const std::string& trader, TimeMs until)>;
 
 /// Advances the unfinished erasures, and returns them with their new states. It also erases notes again that a restore
-/// has brought back. Call it outside a transaction. Fails as the stores do, and with STORE_IO if another program is
-/// reading one or the disk lacks the space to rewrite it.
-Result<std::vector<Erasure>> finish_erasures(Session& session, const OtherCopies& copies);
+/// has brought back. Call it outside a transaction. Fails as the stores and Store::rewrite() do.
+Result<std::vector<Erasure>> finish_erasures(Session& session, const HasWaitingMail& has_waiting_mail);
 
 }  // namespace kimberlite::office

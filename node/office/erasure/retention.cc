@@ -16,8 +16,6 @@
 namespace kimberlite::office {
 namespace {
 
-/// With leap years throughout, no record is removed early.
-constexpr std::int64_t kRetentionYearMs = 366 * kDayMs;
 /// The cutoff advances in steps, because each removal rewrites both files, which can have gigabytes.
 constexpr std::int64_t kRetentionStepMs = 30 * kDayMs;
 /// Each erasure reads all texts while it holds the write lock.
@@ -147,7 +145,7 @@ Result<void> apply_retention(Session& session) {
                 "this node may be behind the network, so it cannot tell which certificates are open",
                 "Wait until the node is ready.");
   const std::int64_t cutoff_ms =
-      session.now.value / kRetentionStepMs * kRetentionStepMs - session.retention_years * kRetentionYearMs;
+      session.deletion_time.value / kRetentionStepMs * kRetentionStepMs - session.retention_years * kRetentionYearMs;
   TRY_ASSIGN(auto kept, open_or_recent_trade(session, cutoff_ms));
   TRY(session.store.transact([&] { return remove_expired_records(session, cutoff_ms, kept); }));
   return erase_expired_parties(session, cutoff_ms, kept);

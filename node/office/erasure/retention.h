@@ -11,6 +11,8 @@ namespace kimberlite::office {
 /// The scheme requires a participant to keep the records of its certificates for three years.
 inline constexpr std::int64_t kRetentionYearsMin = 3;
 inline constexpr std::int64_t kRetentionYearsMax = 100;
+/// With leap years throughout, no record is removed early.
+inline constexpr std::int64_t kRetentionYearMs = 366 * kDayMs;
 
 /// Removes unused uploads and, if a period is set, the expired records, companies and people. It logs only what it
 /// removes. Call it outside a transaction, after follow_ledger(), and then call finish_erasures(). Fails as the stores

@@ -30,7 +30,7 @@ Result<Roster> read_roster(Session& session, const std::string& trader) {
   Roster roster;
   TRY_ASSIGN(const auto people, people_of(session.store, trader));
   for (const Person& person : people) {
-    TRY_ASSIGN(auto invitation, newest_invitation_of(session.store, person.id));
+    TRY_ASSIGN(auto invitation, newest_invitation_of(session, person.id));
     roster.entries.push_back({.person = person, .invitation = std::move(invitation)});
   }
   const KeyStatusLookup status_of = key_statuses(session);

@@ -62,8 +62,8 @@ json::object attached_file_to_json(Session& session, const AttachedFile& attache
   const Attachment& file = attached.file;
   json::object object{
       {"id", file.id}, {"kind", attached.kind}, {"name", file.name}, {"size", file.size}, {"sha256", file.sha256}};
-  const auto stored = count_stored_parts(session, file);
-  if (!stored || *stored != file.parts()) object["problem"] = stored ? "missing" : "unavailable";
+  const auto is_complete = has_all_parts(session, file);
+  if (!is_complete || !*is_complete) object["problem"] = is_complete ? "missing" : "unavailable";
   return object;
 }
 

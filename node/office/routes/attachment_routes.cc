@@ -42,7 +42,7 @@ Response post_download_part(Session& session, const RequestFields& fields) {
   TRY_ASSIGN(const auto id, fields.hex("id", kAttachmentIdBytes));
   TRY_ASSIGN(const auto part, fields.id("part"));
   TRY_ASSIGN(const auto data, download_part(session, id, part));
-  return json::object{{"data", data}};
+  return json::object{{"data", to_base64(data)}};
 }
 
 bool is_attachment_action(std::string_view text) {

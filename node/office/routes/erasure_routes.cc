@@ -3,9 +3,11 @@
 #include <set>
 #include <utility>
 
+#include "node/office/applications/attachment_files.h"
 #include "node/office/erasure/erasure.h"
 #include "node/office/erasure/personal_data.h"
 #include "node/office/erasure/purge.h"
+#include "node/office/erasure/recent_signatures.h"
 #include "node/office/gaps.h"
 #include "node/office/routes/routes.h"
 #include "proto/base/text_normalization.h"
@@ -20,6 +22,9 @@ json::array personal_data_to_json() {
   for (const TableDeclaration& declared : declared_tables()) {
     const json::value place = json::object{{"kind", declared.kind}, {"file", file_name(declared.store)}};
     if (!declared.kind.empty() && std::ranges::count(kinds, place) == 0) kinds.push_back(place);
+    // The records have only the names of attachments.
+    if (declared.table == "attachments")
+      kinds.push_back(json::object{{"kind", declared.kind}, {"file", std::string(kAttachmentsFolder) + "/"}});
   }
   return kinds;
 }
@@ -78,14 +83,18 @@ Response post_erasure_review(Session& session, const RequestFields& fields) {
   TRY_ASSIGN(const auto party, party_to_erase(session, fields));
   TRY_ASSIGN(const auto obstacles, obstacles_to_erasure(session, party));
   TRY_ASSIGN(const auto effect, review_erasure(session, party));
-  return json::object{{"has_valid_key", obstacles.has_valid_key},
-                      {"open_applications", json::value_from(obstacles.applications)},
-                      {"open_discrepancies", json::value_from(obstacles.discrepancies)},
-                      {"needs_other_administrator", effect.mentions.has_self_entered},
-                      {"counts", json::value_from(effect.counts)},
-                      {"searched", json::value_from(effect.searched)},
-                      {"too_short", json::value_from(effect.too_short)},
-                      {"shared", json::value_from(effect.shared)}};
+  TRY_ASSIGN(const auto signatures, recent_signatures_of(session, party));
+  return json::object{
+      {"has_valid_key", obstacles.has_valid_key},
+      {"open_applications", json::value_from(obstacles.applications)},
+      {"open_discrepancies", json::value_from(obstacles.discrepancies)},
+      {"needs_other_administrator", effect.mentions.has_self_entered || signatures.need_other_administrator},
+      {"has_self_entered_mentions", effect.mentions.has_self_entered},
+      {"recent_signatures", signatures.count},
+      {"counts", json::value_from(effect.counts)},
+      {"searched", json::value_from(effect.searched)},
+      {"too_short", json::value_from(effect.too_short)},
+      {"shared", json::value_from(effect.shared)}};
 }
 
 Response post_erasure(Session& session, const RequestFields& fields) {

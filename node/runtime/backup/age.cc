@@ -22,6 +22,7 @@ namespace kimberlite::runtime::backup {
 namespace {
 
 constexpr std::size_t kRecipientsFileBytesMax = 64UL * 1024;
+constexpr std::string_view kSshKeyPrefix = "ssh-";
 constexpr const char* kKeyProgram = "age-keygen";
 
 Result<std::filesystem::path> find_age(const std::string& name = "age") {
@@ -104,7 +105,9 @@ Result<Recipients> read_recipients(const std::filesystem::path& file) {
     if (!line.empty() && !line.starts_with('#')) recipients.push_back(std::move(line));
   }
   // Another line may be a secret key, which must reach neither a command line nor an error message.
-  const auto is_public = [](const std::string& key) { return key.starts_with("age1") || key.starts_with("ssh-"); };
+  const auto is_public = [](const std::string& key) {
+    return key.starts_with("age1") || key.starts_with(kSshKeyPrefix);
+  };
   if (recipients.empty() || !std::ranges::all_of(recipients, is_public))
     return fail(Reason::BAD_REQUEST, file.string(),
                 "a recipients file must contain only public keys, one on each line, such as age1...",
@@ -112,6 +115,10 @@ Result<Recipients> read_recipients(const std::filesystem::path& file) {
   std::ranges::sort(recipients);
   TRY(digest_of(encrypted_bytes(recipients, "")));
   return recipients;
+}
+
+bool has_ssh_key(const Recipients& recipients) {
+  return std::ranges::any_of(recipients, [](const std::string& key) { return key.starts_with(kSshKeyPrefix); });
 }
 
 Source encrypted_bytes(const Recipients& recipients, std::string_view plaintext) {

@@ -23,6 +23,12 @@ using Recipients = std::vector<std::string>;
 /// STORE_IO if `age` refuses a key.
 Result<Recipients> read_recipients(const std::filesystem::path& file);
 
+/// `age` unlocks only its own identity files once for all files.
+inline constexpr std::string_view kSshKeyWarning =
+    "if the SSH key has a passphrase, `age` asks for it again for every file of the backup. Decrypt with a copy of the "
+    "key from which `ssh-keygen -p` has removed the passphrase, and encrypt new backups to a key from `age-keygen`.";
+[[nodiscard]] bool has_ssh_key(const Recipients& recipients);
+
 /// Returns the ciphertext of `plaintext`. The source refers to both arguments, and fails with NOT_FOUND or STORE_IO.
 Source encrypted_bytes(const Recipients& recipients, std::string_view plaintext);
 /// Like encrypted_bytes(), for the whole content of an open file.
@@ -37,6 +43,7 @@ class AgeIdentity {
   /// Creates a new key in memory. Fails with NOT_FOUND if `age-keygen` is missing, or with STORE_IO.
   static Result<AgeIdentity> generate();
 
+  [[nodiscard]] bool is_ssh_key() const { return keys_.starts_with("-----BEGIN"); }
   /// Writes an identity file without a passphrase. Fails like write_new_file().
   [[nodiscard]] Result<void> save(const std::filesystem::path& file) const;
   /// Returns the public keys, sorted. Fails like generate(), also for an SSH key.

@@ -47,6 +47,14 @@ Result<bool> was_decrypted(const std::filesystem::path& folder, const Digests& f
 
 }  // namespace
 
+std::filesystem::path attachment_in_backup(const office::Attachment& attachment) {
+  return std::filesystem::path(office::kAttachmentsFolder) / attachment.id;
+}
+
+bool is_attachment(const std::filesystem::path& file) {
+  return *file.begin() == office::kAttachmentsFolder;
+}
+
 std::optional<office::StoreKind> store_kind_of(std::string_view file) {
   for (const office::StoreKind kind : private_data::kStoreKinds)
     if (file == office::file_name(kind)) return kind;
@@ -81,10 +89,17 @@ Result<Backup> Backup::open(const std::filesystem::path& folder, std::optional<A
     backup.files_ = backup.stored_;
     backup.files_.erase(kManifestFile);
   }
+  backup.list_attachments();
   // One missing database shows no loss, because a node of an earlier release may never have had it.
   if (backup.manifest_.lacks_inventory && backup.manifest_.omitted.empty() && backup.has_no_data())
     backup.manifest_.omitted.emplace_back("the data folder: it was missing or empty when the backup was made");
   return backup;
+}
+
+void Backup::list_attachments() {
+  for (const auto& [stored, digest] : stored_)
+    if (is_attachment(stored)) files_[stored.parent_path() / stored.stem()] = {};
+  if (!is_locked()) attachments_ = parse_digests(content_of(source(kAttachmentDigestsFile)).value_or(""));
 }
 
 bool Backup::has_no_data() const {
@@ -104,19 +119,27 @@ Result<void> Backup::check_list() const {
   return {};
 }
 
-Result<Digest> Backup::check_stored(const std::filesystem::path& file) const {
-  const std::filesystem::path stored = stored_name(file, is_encrypted());
-  TRY(check_listed_file(stored));
-  return stored_.at(stored);
+std::optional<Digest> Backup::stored_digest(const std::filesystem::path& file) const {
+  const auto listed = stored_.find(stored_name(file, is_encrypted()));
+  return listed == stored_.end() ? std::nullopt : std::optional(listed->second);
+}
+
+Result<void> Backup::check_stored(const std::filesystem::path& file) const {
+  return check_listed_file(stored_name(file, is_encrypted()));
 }
 
 Source Backup::source(const std::filesystem::path& file) const {
   return [this, file](const Sink& sink) -> Result<void> {
     if (is_locked()) return identity_required(folder_);
     const std::filesystem::path path = path_of(file);
-    if (!identity_) return read_checked(file_source(path), files_, file, path, sink);
-    TRY(check_stored(file));
-    return read_checked(identity_->decrypted(path), files_, file, path, sink);
+    const Source plaintext = identity_ ? identity_->decrypted(path) : file_source(path);
+    // The damage of one list must not cost all attachments, if the stored files have their own digests.
+    if (is_attachment(file) && attachments_.empty() && !is_decrypted_copy_) {
+      TRY(check_stored(file));
+      return plaintext(sink);
+    }
+    if (identity_) TRY(check_stored(file));
+    return read_checked(plaintext, is_attachment(file) ? attachments_ : files_, file, path, sink);
   };
 }
 

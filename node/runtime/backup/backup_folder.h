@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "node/office/applications/attachment_files.h"
 #include "node/office/store.h"
 #include "node/runtime/backup/age.h"
 #include "node/runtime/backup/file_pieces.h"
@@ -34,7 +35,14 @@ inline constexpr std::string_view kDocumentsFolder = "documents";
 /// The node's record of its viewing keys, under the same path. With it, a restored node misses each key
 /// that the backup omitted, or that was damaged in it.
 inline constexpr std::string_view kKeysRecordFile = "inventory/viewing-keys";
+/// The digests of the attachments, as a file of the backup. In an encrypted one they are thus encrypted too, because a
+/// digest would let a reader recognize an invoice, or guess its price.
+inline constexpr std::string_view kAttachmentDigestsFile = "SHA256SUMS.attachments";
 
+/// Returns an attachment's path in a backup, and in the data folder.
+std::filesystem::path attachment_in_backup(const office::Attachment& attachment);
+/// Returns true for a file that has the bytes of an attachment. Its name determines its content.
+bool is_attachment(const std::filesystem::path& file);
 /// Returns which of the office's two databases a file of a backup is, or nullopt for any other file.
 std::optional<office::StoreKind> store_kind_of(std::string_view file);
 /// Returns true for a file of the log or of a document. Peers can supply these, and their content never changes.
@@ -53,6 +61,7 @@ class Backup {
   [[nodiscard]] const Manifest& manifest() const { return manifest_; }
   [[nodiscard]] const std::optional<AgeIdentity>& identity() const { return identity_; }
   /// Returns the names and digests of the node's files as plaintext. Omits files that were added to the folder later.
+  /// The digests of attachments are not among them, and are zero here.
   [[nodiscard]] const Digests& files() const { return files_; }
   [[nodiscard]] bool is_encrypted() const { return !manifest_.recipients.empty() && !is_decrypted_copy_; }
   /// Returns true for an encrypted backup whose files the operator has replaced with their plaintext.
@@ -66,9 +75,10 @@ class Backup {
 
   /// Fails with STORE_CORRUPT if lines of the list of digests are missing.
   [[nodiscard]] Result<void> check_list() const;
-  /// Checks and returns the digest of the file as it is stored, which needs no identity. Fails with STORE_CORRUPT or
-  /// STORE_IO.
-  [[nodiscard]] Result<Digest> check_stored(const std::filesystem::path& file) const;
+  /// Returns the listed digest of a file as it is stored, or nullopt if the backup lacks the file.
+  [[nodiscard]] std::optional<Digest> stored_digest(const std::filesystem::path& file) const;
+  /// Checks that digest, which needs no identity. Fails with STORE_CORRUPT or STORE_IO.
+  [[nodiscard]] Result<void> check_stored(const std::filesystem::path& file) const;
   /// Returns the plaintext of a file. The source refers to this object. It fails with BAD_REQUEST if the backup is
   /// locked, with STORE_IO, or with STORE_CORRUPT, which may come after the last piece.
   [[nodiscard]] Source source(const std::filesystem::path& file) const;
@@ -77,6 +87,7 @@ class Backup {
 
  private:
   Backup() = default;
+  void list_attachments();
   [[nodiscard]] Result<void> check_listed_file(const std::filesystem::path& stored) const;
   [[nodiscard]] Result<std::string> read_listed_file(const std::filesystem::path& stored) const;
 
@@ -85,6 +96,7 @@ class Backup {
   std::optional<AgeIdentity> identity_;
   Digests stored_;
   Digests files_;
+  Digests attachments_;  // empty if the backup is locked, or if their list is damaged
   bool is_decrypted_copy_{};
 };
 

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstdint>
 #include <cstdlib>
 #include <functional>
 #include <optional>
@@ -20,6 +21,7 @@
 #include "kimberlite/v1/confidential.pb.h"
 #include "node/ledger/state_key.h"
 #include "node/office/counts.h"
+#include "node/runtime/backup/attachment_copies.h"
 #include "node/runtime/backup/backup_folder.h"
 #include "node/runtime/backup/log_copy.h"
 #include "node/runtime/backup/node_files.h"
@@ -28,6 +30,7 @@
 #include "node/runtime/daemon/startup.h"
 #include "node/runtime/private_data/inventory.h"
 #include "node/tables/sqlite.h"
+#include "proto/base/disk_reserve.h"
 #include "proto/base/files.h"
 #include "proto/log/tile_path.h"
 #include "storage/read_only_store.h"
@@ -77,7 +80,8 @@ Result<void> copy_database(const NodeFiles& files, const std::filesystem::path& 
     copied = fail(Reason::STORE_CORRUPT, "", "the database fails its integrity check");
   if (copied) return {};
   tables::remove_database(to);
-  return fail(copied.error().reason, from.string(), copied.error().message);
+  copied.error().field = from.string();
+  return copied;
 }
 
 bool has_journal(const std::filesystem::path& database) {
@@ -85,6 +89,17 @@ bool has_journal(const std::filesystem::path& database) {
     std::error_code missing;
     return std::filesystem::file_size(database.string() + suffix, missing) > 0 && !missing;
   });
+}
+
+/// Returns an upper limit on the size of a copy.
+std::uint64_t bytes_of_database(const std::filesystem::path& database) {
+  std::uint64_t bytes = 0;
+  for (const char* suffix : {"", "-wal"}) {
+    std::error_code missing;
+    const std::uint64_t size = std::filesystem::file_size(database.string() + suffix, missing);
+    if (!missing) bytes += size;
+  }
+  return bytes;
 }
 
 /// Copies the bytes of a database that has no journal. Fails if the node changes it meanwhile.
@@ -139,13 +154,17 @@ class Collector {
     TRY_ASSIGN(const auto stored, genesis_for_store(configuration_, configured));
     TRY(add_file(configuration_file, kConfigurationFile));
     TRY(writer_.add(kGenesisFile, stored.genesis.bytes));
-    attempt(files_.at(store(), [&] { return list_absent_parts(stored.genesis, viewing_key); }));
+    const private_data::Places places{configuration_.data_dir, configuration_.viewing_keys_dir,
+                                      stored.genesis.chain_id};
+    attempt(files_.at(store(), [&] { return list_absent_parts(places, viewing_key); }));
     attempt(add_viewing_keys());
     if (!configuration_.tls_certificate_file.empty()) {
       attempt(add_file(configuration_.tls_certificate_file, kCertificateFile));
       attempt(add_file(configuration_.tls_key_file, kCertificateKeyFile));
     }
     add_databases();
+    // An attachment moves only from the notes to its file, so this order cannot miss it.
+    attempt(attachments_.add_files(places, files_, writer_, manifest_));
     for (const std::string_view evidence : kEvidenceFolders) attempt(add_evidence(evidence));
     if (manifest_.is_quick) return {};
     // A file moves only from incoming/ to its party's folder, so this order cannot miss it.
@@ -165,13 +184,13 @@ class Collector {
     if (!copied) manifest_.omitted.push_back(copied.error().field + ": " + copied.error().message.text());
   }
 
-  Result<void> list_absent_parts(const GenesisDocument& genesis, const v1::ViewingKeyRecord& viewing_key) {
+  Result<void> list_absent_parts(const private_data::Places& places, const v1::ViewingKeyRecord& viewing_key) {
     if (!storage::store_exists(store()))
       manifest_.omitted.push_back(configuration_.data_dir.string() +
                                   ": the data folder is missing or has no store. Check node.data_dir, that its disk is "
                                   "mounted, and that the node has been started.");
-    const private_data::Places places{configuration_.data_dir, configuration_.viewing_keys_dir, genesis.chain_id};
-    for (const private_data::Finding& finding : private_data::inspect(places)) {
+    // The attachments are checked as they are copied.
+    for (const private_data::Finding& finding : private_data::inspect(places, std::set<std::string>())) {
       if (finding.problem.empty()) continue;
       manifest_.omitted.push_back(std::string(finding.part) + ": " + finding.problem);
       unusable_.insert(finding.file);
@@ -262,7 +281,7 @@ class Collector {
   }
 
   /// Returns true for a closed database that SQLite cannot read where it is. It must create a write-ahead log even to
-  /// read the notes, which fails on a full or read-only disk.
+  /// read it, which fails on a full or read-only disk.
   [[nodiscard]] bool is_stranded(const std::filesystem::path& file) const {
     const auto opened = files_.at(file, [&]() -> Result<void> {
       TRY(tables::Database::open(file, tables::Database::Mode::kRead));
@@ -274,13 +293,19 @@ class Collector {
   Result<void> add_copy_of(const std::filesystem::path& from, std::string_view database) {
     const Copier copy_to = [&](const std::filesystem::path& to) -> Result<void> {
       TRY(copy_database(files_, from, to));
-      if (const auto kind = store_kind_of(database))
-        manifest_.records[std::string(database)] = office::count_records(to, *kind).value_or(office::RecordCounts());
-      return {};
+      const auto kind = store_kind_of(database);
+      if (!kind) return {};
+      // The inventory has reported a file that is no store of this release.
+      auto copy = office::Store::open(to, *kind);
+      if (!copy) return {};
+      manifest_.records[std::string(database)] = office::count_records(*copy).value_or(office::RecordCounts());
+      return attachments_.read_list(*copy);
     };
-    if (!writer_.is_encrypted()) return writer_.add_in_place(database, copy_to);
-    auto copy = open_copy(files_, scratch(), copy_to);
-    if (!copy && copy.error().reason == Reason::STORE_IO)
+    const std::uint64_t bytes = bytes_of_database(from);
+    if (!writer_.is_encrypted()) return writer_.add_in_place(database, bytes, copy_to);
+    const auto has_room = check_disk_reserve(scratch(), bytes);
+    auto copy = has_room ? open_copy(files_, scratch(), copy_to) : std::unexpected(has_room.error());
+    if (!copy && (!has_room || copy.error().reason == Reason::STORE_IO))
       if (const auto memory = make_folder_in_memory()) copy = open_copy(files_, *memory, copy_to);
     TRY(copy);
     const absl::Cleanup close_copy = [descriptor = *copy] { ::close(descriptor); };
@@ -342,7 +367,8 @@ class Collector {
   BackupWriter& writer_;
   Manifest& manifest_;
   std::set<std::filesystem::path> unusable_;  // the files that the inventory has reported
-  DocumentNames own_documents_;               // those that the backup has
+  AttachmentCopies attachments_;
+  DocumentNames own_documents_;  // those that the backup has
 };
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <optional>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 #include "node/runtime/backup/backup_writer.h"
 #include "node/runtime/backup/collection.h"
@@ -11,6 +12,7 @@
 #include "node/runtime/backup/verification.h"
 #include "node/runtime/daemon/backup_record.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/files.h"
 #include "storage/store_import.h"
 
 namespace kimberlite::runtime::backup {
@@ -64,9 +66,11 @@ class BackupRun {
     auto written = write(configuration_file, unfinished);
     if (written) written = NodeFiles().publish(unfinished, folder);
     if (!written) std::filesystem::remove_all(unfinished, ignored);
+    if (!written && is_out_of_space(written.error())) return report_lack_of_space(out, written.error());
     TRY(written);
     TRY_ASSIGN(auto backup, Backup::open(folder));
-    if (manifest_.supersedes_earlier()) conclude();
+    record_success();
+    if (series_) prune();
     return MadeBackup{std::move(backup), std::move(deleted_), std::move(warnings_)};
   }
 
@@ -82,25 +86,42 @@ class BackupRun {
 
   Result<void> write(const std::filesystem::path& configuration_file, const std::filesystem::path& folder) {
     TRY(NodeFiles().make_private_folder(folder));
-    BackupWriter writer(folder, request_.recipients,
-                        series_ && !request_.is_quick ? series_->newest_with_log() : std::nullopt);
+    BackupWriter writer(folder, configuration_.data_dir, request_.recipients,
+                        series_ ? series_->sources_for(manifest_) : std::vector<Backup>());
     TRY(collect_files(configuration_file, configuration_, files_, writer, manifest_));
+    TRY(writer.had_space());
     TRY(writer.finish(manifest_));
     for (const std::filesystem::path& file : writer.damaged_earlier())
       warnings_.push_back(file.string() +
                           " is damaged or missing, in that backup and perhaps in earlier ones, which share the file. "
-                          "The new backup has a good copy. Check the disk.");
+                          "The new backup has the node's copy instead. Check the disk.");
     TRY_ASSIGN(const auto backup, Backup::open(folder));
-    TRY(verify_backup(backup));
+    // The writer has read the shared files, unless they are the attachments of a quick backup.
+    TRY(verify_backup(backup, writer.shared()));
     return {};
   }
 
-  /// Records a complete backup, and deletes those that it makes superfluous.
-  void conclude() {
-    record_.last = now_;
-    if (!request_.is_quick) record_.last_full = now_;
-    save_record();
-    if (!series_) return;
+  /// Nobody may be reading the output of a series, so the node warns of it.
+  std::unexpected<Error> report_lack_of_space(const std::filesystem::path& out, const Error& why) {
+    (request_.is_quick ? record_.quick_lacks_space : record_.full_lacks_space) = true;
+    if (series_) save_record();
+    return fail(Reason::NO_SPACE, out.string(),
+                "no backup was made, and none was deleted: " + std::string(why.message.cause()),
+                "Free some disk space, or choose a folder on another disk with --out.");
+  }
+
+  void record_success() {
+    const BackupRecord before = record_;
+    record_.quick_lacks_space = false;
+    if (!request_.is_quick) record_.full_lacks_space = false;
+    if (manifest_.supersedes_earlier()) {
+      record_.last = now_;
+      if (!request_.is_quick) record_.last_full = now_;
+    }
+    if (record_ != before) save_record();
+  }
+
+  void prune() {
     if (auto deleted = series_->prune(manifest_, request_.keep))
       deleted_ = *std::move(deleted);
     else

@@ -33,10 +33,11 @@ struct MadeBackup {
 /// afterwards. Waits for any other backup of the node to end. `configuration` was read from `configuration_file`.
 ///
 /// A part that is absent, damaged or unreadable does not prevent a backup of the others, and the manifest lists it as
-/// omitted. A backup deletes old ones, and is recorded in the data folder through `files`, only if it omits nothing
-/// and the node has not been replaced.
+/// omitted. A backup deletes complete old ones, and is recorded in the data folder through `files`, only if it omits
+/// nothing and the node has not been replaced.
 ///
 /// Fails with BAD_REQUEST if the folder exists or is inside the data folder, with BAD_CONFIGURATION, or with STORE_*.
+/// Fails with NO_SPACE if the disk is full, or if the node's disk would lose its reserve. A failure leaves no file.
 /// REQUIRES: this process has only one thread.
 Result<MadeBackup> make_backup(const std::filesystem::path& configuration_file, const Configuration& configuration,
                                const BackupRequest& request, const NodeFiles& files, TimeMs now);

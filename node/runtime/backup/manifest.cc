@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::int64_t kPlainBackupFormat = 1;
 constexpr std::int64_t kEncryptedBackupFormat = 2;
+constexpr std::int64_t kAttachmentsBackupFormat = 3;
 constexpr std::string_view kDigestSeparator = "  ";
 
 std::string manifest_text(const boost::json::value& value) {
@@ -42,6 +43,11 @@ std::map<std::string, office::RecordCounts> manifest_records(const boost::json::
   return records;
 }
 
+std::int64_t format_of_backup(const Manifest& manifest) {
+  if (manifest.has_attachment_files) return kAttachmentsBackupFormat;
+  return manifest.recipients.empty() ? kPlainBackupFormat : kEncryptedBackupFormat;
+}
+
 bool stays_inside(const std::filesystem::path& file) {
   return file.is_relative() && file.has_filename() && !file.native().contains('\0') &&
          std::ranges::none_of(file, [](const std::filesystem::path& part) { return part == ".." || part == "."; });
@@ -55,31 +61,32 @@ std::string format_manifest(const Manifest& manifest) {
     boost::json::object& kinds = records[database].emplace_object();
     for (const auto& [kind, count] : counts) kinds[kind] = count;
   }
-  const boost::json::object fields{
-      {"format", manifest.recipients.empty() ? kPlainBackupFormat : kEncryptedBackupFormat},
-      {"release", release_version()},
-      {"participant", manifest.participant},
-      {"made", manifest.made},
-      {"files", manifest.files},
-      {"omitted", boost::json::value_from(manifest.omitted)},
-      {"quick", manifest.is_quick},
-      {"recipients", boost::json::value_from(manifest.recipients)},
-      {"log_entries", manifest.log_entries},
-      {"records", records},
-      {"series", manifest.series},
-      {"number", manifest.number},
-      {"replaced", manifest.is_of_replaced_node},
-      {"tls_problem", manifest.tls_problem}};
+  const boost::json::object fields{{"format", format_of_backup(manifest)},
+                                   {"release", release_version()},
+                                   {"participant", manifest.participant},
+                                   {"made", manifest.made},
+                                   {"files", manifest.files},
+                                   {"omitted", boost::json::value_from(manifest.omitted)},
+                                   {"quick", manifest.is_quick},
+                                   {"recipients", boost::json::value_from(manifest.recipients)},
+                                   {"log_entries", manifest.log_entries},
+                                   {"records", records},
+                                   {"series", manifest.series},
+                                   {"number", manifest.number},
+                                   {"replaced", manifest.is_of_replaced_node},
+                                   {"tls_problem", manifest.tls_problem}};
   return boost::json::serialize(fields) + "\n";
 }
 
 Result<Manifest> parse_manifest(std::string_view text, const std::filesystem::path& file) {
   TRY_ASSIGN(auto fields, parse_object(text, file.string()));
-  if (fields["format"] != kPlainBackupFormat && fields["format"] != kEncryptedBackupFormat)
+  const bool has_attachment_files = fields["format"] == kAttachmentsBackupFormat;
+  if (fields["format"] != kPlainBackupFormat && fields["format"] != kEncryptedBackupFormat && !has_attachment_files)
     return fail(Reason::STORE_NEWER_FORMAT, file.string(),
-                "this release reads only backups up to format " + std::to_string(kEncryptedBackupFormat),
+                "this release reads only backups up to format " + std::to_string(kAttachmentsBackupFormat),
                 "Install the release that the file names, or a later one.");
   Manifest manifest;
+  manifest.has_attachment_files = has_attachment_files;
   manifest.lacks_inventory = !fields.contains("records");
   manifest.participant = manifest_text(fields["participant"]);
   manifest.made = manifest_text(fields["made"]);

@@ -34,7 +34,8 @@ struct Manifest {
   std::string series;                                   ///< the id of its series (series.h), or empty
   std::uint64_t number{};                               ///< its position in that series
   bool is_of_replaced_node{};                           ///< see is_replaced_node()
-  std::string tls_problem;  ///< why the node could not have started with its TLS files; empty if it could
+  bool has_attachment_files{};  ///< true if it has any attachment as a file, and so has format 3
+  std::string tls_problem;      ///< why the node could not have started with its TLS files; empty if it could
   /// True for a backup of release 0.4.0. That release wrote only the first four fields, and did not list a missing
   /// database as omitted.
   bool lacks_inventory{};
@@ -43,7 +44,8 @@ struct Manifest {
   [[nodiscard]] bool supersedes_earlier() const { return omitted.empty() && !is_of_replaced_node; }
 };
 
-/// Returns the content of kManifestFile. An unencrypted backup has format 1, which release 0.4.0 reads too.
+/// Returns the content of kManifestFile. It has the lowest format that fits, so an earlier release refuses exactly
+/// those backups that it could not restore whole.
 std::string format_manifest(const Manifest& manifest);
 /// Fails with BAD_REQUEST or STORE_NEWER_FORMAT. `file` is for errors.
 Result<Manifest> parse_manifest(std::string_view text, const std::filesystem::path& file);

@@ -76,7 +76,9 @@ Result<void> NodeFiles::publish(const std::filesystem::path& finished, const std
     if (std::filesystem::is_directory(finished, status)) {
       for (std::filesystem::recursive_directory_iterator entry(finished, status), end; entry != end;
            entry.increment(status))
-        TRY(sync_to_disk(entry->path()));
+        // A file that is shared with an earlier backup was flushed with that one.
+        if (std::error_code ignored; entry->is_directory(ignored) || entry->hard_link_count(ignored) == 1)
+          TRY(sync_to_disk(entry->path()));
       if (status) return io_failure(finished, "cannot list the folder", status.value());
     }
     TRY(sync_to_disk(finished));

@@ -30,6 +30,7 @@ struct Placement {
     kRenewable,    ///< an existing file is kept, because it may be newer
     kPrivateData,  ///< an existing file with other contents stops the restore
     kDatabase,     ///< like kPrivateData, unless a restore of the same backup wrote the existing file
+    kAttachment,   ///< an existing file is kept, because its name determines its content
     kDocument,     ///< an existing file is kept, and a damaged one in the backup is skipped
   };
   std::filesystem::path file;  ///< its name in the backup
@@ -67,6 +68,8 @@ std::vector<Placement> place_files(const Backup& backup, const std::filesystem::
       add(file, configuration.viewing_keys_dir / file.lexically_relative(folder), kPrivateData);
     else if (std::ranges::find(kEvidenceFolders, folder) != kEvidenceFolders.end())
       add(file, configuration.data_dir / file, kPrivateData);
+    else if (is_attachment(file))
+      add(file, configuration.data_dir / file, kAttachment);
     else if (folder == kDocumentsFolder && file.extension().empty())
       add(file, configuration.data_dir / file, kDocument);
   }
@@ -80,7 +83,8 @@ Result<std::vector<std::filesystem::path>> find_kept_files(const Backup& backup,
   std::vector<std::filesystem::path> kept;
   for (const Placement& placement : placements) {
     // A restored database differs from the backup's, because the restore has adapted it.
-    if (placement.kind == kDocument || (placement.kind == kDatabase && is_repeated)) continue;
+    if (placement.kind == kDocument || placement.kind == kAttachment || (placement.kind == kDatabase && is_repeated))
+      continue;
     if (!has_other_contents(backup, placement)) continue;
     if (placement.kind == kPrivateData || placement.kind == kDatabase)
       return fail(Reason::BAD_REQUEST, placement.to.string(),
@@ -241,6 +245,14 @@ bool has_begun_restore(const Backup& backup, const PublicKey& key, const Configu
   return read_file(restored_key_path(configuration.data_dir)).value_or("") == restored_key_text(key, backup);
 }
 
+Result<void> check_stopped_node_of(const Backup& backup, const Configuration& configuration) {
+  TRY_ASSIGN(const auto genesis, backup.genesis());
+  TRY(check_same_network(genesis, configuration));
+  if (!storage::is_in_use(configuration.data_dir / "store")) return {};
+  return fail(Reason::STORE_LOCKED, configuration.data_dir.string(), "the node is running",
+              "Stop it, and run the command again.");
+}
+
 struct RestorePlan {
   GenesisDocument genesis;
   std::vector<Placement> placements;
@@ -316,13 +328,35 @@ Result<Restored> restore_node(const Backup& backup, const std::filesystem::path&
   return restored;
 }
 
+Result<std::size_t> restore_attachments(const Backup& backup, const Configuration& configuration,
+                                        const NodeFiles& files) {
+  TRY(check_stopped_node_of(backup, configuration));
+  const office::AttachmentFiles attachments(configuration.data_dir);
+  std::vector<std::filesystem::path> wanted;
+  TRY(files.at(attachments.folder(), [&]() -> Result<void> {
+    const private_data::Places places{configuration.data_dir, {}, {}, tables::Database::Mode::kReadUnused};
+    TRY_ASSIGN(auto records, private_data::open_recorded(places, office::StoreKind::kOffice));
+    TRY_ASSIGN(const auto listed, office::listed_attachments(records));
+    for (const office::Attachment& attachment : listed)
+      if (const auto file = attachment_in_backup(attachment);
+          backup.files().contains(file) && !attachments.read_intact(attachment))
+        wanted.push_back(file);
+    return {};
+  }));
+  // One damaged copy must not keep the others from being restored.
+  Result<void> all_restored;
+  for (const std::filesystem::path& file : wanted) {
+    TRY(files.make_private_folder(attachments.folder()));
+    if (auto written = files.write(configuration.data_dir / file, kSecretMode, backup.source(file)); !written)
+      all_restored = std::move(written);
+  }
+  TRY(all_restored);
+  return wanted.size();
+}
+
 Result<std::filesystem::path> restore_database(const Backup& backup, std::string_view database,
                                                const Configuration& configuration, const NodeFiles& files, TimeMs now) {
-  TRY_ASSIGN(const auto genesis, backup.genesis());
-  TRY(check_same_network(genesis, configuration));
-  if (storage::is_in_use(configuration.data_dir / "store"))
-    return fail(Reason::STORE_LOCKED, configuration.data_dir.string(), "the node is running",
-                "Stop it, and run the command again.");
+  TRY(check_stopped_node_of(backup, configuration));
   if (!backup.files().contains(database))
     return fail(Reason::NOT_FOUND, backup.path_of(database).string(), "the backup does not contain this file",
                 "Use another backup.");

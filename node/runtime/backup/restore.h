@@ -2,6 +2,7 @@
 // anything. Not thread-safe.
 #pragma once
 
+#include <cstddef>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -45,6 +46,12 @@ Result<DamagedFiles> check_restore(const Backup& backup, const std::filesystem::
 /// Returns true if the machine's node comes from this backup, and has or is downloading its store. The node forgets its
 /// origin at its first restart as a validator.
 bool is_restored(const Backup& backup, const Configuration& configuration);
+
+/// Gives a stopped node the backup's copies of the attachments that its records list, and that are missing or damaged.
+/// Erased ones therefore stay erased. Returns their number. Fails like restore_database() and
+/// private_data::open_recorded().
+Result<std::size_t> restore_attachments(const Backup& backup, const Configuration& configuration,
+                                        const NodeFiles& files);
 
 /// Replaces one of kDatabases on a stopped node, and ends its series of backups. Returns the new path of the replaced
 /// file, or an empty path if there was none. Fails with STORE_LOCKED if the node is running, with NOT_FOUND if the

@@ -5,12 +5,24 @@
 #include <algorithm>
 #include <functional>
 #include <random>
+#include <set>
 #include <system_error>
 #include <utility>
 
 #include "proto/base/files.h"
 
 namespace kimberlite::runtime::backup {
+namespace {
+
+/// Each error begins with the part or the file that it is about. Its other words change, for example with a count.
+std::set<std::string> lacking_parts(const Manifest& manifest) {
+  std::set<std::string> parts;
+  for (const std::string& error : manifest.omitted) parts.insert(error.substr(0, error.find(": ")));
+  if (manifest.is_of_replaced_node) parts.insert("the records of the current node");
+  return parts;
+}
+
+}  // namespace
 
 std::string Series::new_id() {
   std::random_device random;
@@ -37,22 +49,31 @@ std::filesystem::path Series::unfinished_folder() const {
   return folder_ / ("." + id_ + ".unfinished");
 }
 
-std::optional<Backup> Series::newest_with_log() const {
+std::vector<Backup> Series::sources_for(const Manifest& manifest) const {
+  std::vector<Backup> sources;
+  bool needs_complete = true;
+  bool needs_log = !manifest.is_quick;
   for (const Manifest& member : members_) {
-    if (member.log_entries == 0) continue;
-    if (auto backup = Backup::open(folder_of(member)); backup && !backup->is_decrypted_copy())
-      return *std::move(backup);
+    const bool has_log = member.log_entries > 0;
+    if (!sources.empty() && !(needs_complete && member.omitted.empty()) && !(needs_log && has_log)) continue;
+    auto backup = Backup::open(folder_of(member));
+    if (!backup || backup->is_decrypted_copy()) continue;
+    sources.push_back(*std::move(backup));
+    needs_complete = needs_complete && !member.omitted.empty();
+    needs_log = needs_log && !has_log;
   }
-  return std::nullopt;
+  return sources;
 }
 
 Result<std::vector<std::filesystem::path>> Series::prune(const Manifest& newest, std::size_t keep) const {
   std::vector<std::filesystem::path> deleted;
-  std::size_t complete = 1;
+  if (!newest.supersedes_earlier()) keep = std::min(keep, kIncompleteKeptMax);
+  std::size_t kept = 1;
   for (const Manifest& member : members_) {
-    if (member.is_quick != newest.is_quick) continue;
-    if (complete < keep) {
-      if (member.supersedes_earlier()) ++complete;
+    const bool is_alike = lacking_parts(member) == lacking_parts(newest);
+    if (member.is_quick != newest.is_quick || (!is_alike && !newest.supersedes_earlier())) continue;
+    if (kept < keep) {
+      if (is_alike) ++kept;
       continue;
     }
     // The new name keeps a half-deleted folder from looking like a backup. The next backup deletes what is left.

@@ -6,7 +6,6 @@
 
 #include <cstddef>
 #include <filesystem>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,6 +14,9 @@
 #include "proto/base/error.h"
 
 namespace kimberlite::runtime::backup {
+
+/// How many backups of one kind that lack the same parts are kept, unless `keep` is lower.
+inline constexpr std::size_t kIncompleteKeptMax = 3;
 
 class Series {
  public:
@@ -27,13 +29,14 @@ class Series {
   [[nodiscard]] std::filesystem::path enrol(Manifest& manifest) const;
   /// Returns the folder in which a backup lies while it is written or deleted.
   [[nodiscard]] std::filesystem::path unfinished_folder() const;
-  /// Returns the newest backup that has a log, or nullopt if none can be opened.
-  [[nodiscard]] std::optional<Backup> newest_with_log() const;
+  /// Returns the backups whose files a new one should share, newest first: the newest, the newest complete one, and for
+  /// a full backup the newest with a log.
+  [[nodiscard]] std::vector<Backup> sources_for(const Manifest& manifest) const;
 
-  /// Deletes the backups that `newest` makes superfluous, and returns their folders. Those are the backups of its kind,
-  /// full or quick, that are older than `keep` complete ones of that kind, counting `newest`. The backups of a
-  /// replaced node do not count. Fails with STORE_IO.
-  /// REQUIRES: `newest` supersedes earlier ones, is verified, and was made after this object.
+  /// Deletes the backups that `newest` makes superfluous, and returns their folders. They are always of its kind, full
+  /// or quick. If `newest` supersedes earlier backups, they are those older than `keep` such backups, counting it.
+  /// Otherwise they are only those that lack the same parts, beyond kIncompleteKeptMax. Fails with STORE_IO.
+  /// REQUIRES: `newest` is verified, and was made after this object.
   [[nodiscard]] Result<std::vector<std::filesystem::path>> prune(const Manifest& newest, std::size_t keep) const;
 
  private:

@@ -14,10 +14,7 @@ Result<void> verify_file(const Backup& backup, const std::filesystem::path& file
   const auto named = *file.begin() == kDocumentsFolder ? Digest::from_hex(file.filename().native()) : std::nullopt;
   if (named && *named != backup.files().at(file))
     return damaged_backup(backup.path_of(file), "the document was already damaged when the backup was made");
-  if (backup.is_locked()) {
-    TRY(backup.check_stored(file));
-    return {};
-  }
+  if (backup.is_locked()) return backup.check_stored(file);
   TRY(backup.source(file)([](std::string_view) { return Result<void>(); }));
   const bool is_database = std::ranges::find(kDatabases, file.native()) != kDatabases.end();
   if (is_database && !backup.is_encrypted() && tables::is_damaged(backup.path_of(file), [] { return false; }))
@@ -32,12 +29,12 @@ Result<std::optional<LogCopy>> verify_log_of(const Backup& backup) {
   return log;
 }
 
-Result<std::uint64_t> verify_backup(const Backup& backup) {
+Result<std::uint64_t> verify_backup(const Backup& backup, const std::set<std::filesystem::path>& skipped) {
   TRY(backup.check_list());
   // Damage to a file that peers cannot supply matters more, so it is reported first.
   for (const bool can_be_supplied : {false, true})
     for (const auto& [file, digest] : backup.files())
-      if (is_replicated(file) == can_be_supplied) TRY(verify_file(backup, file));
+      if (is_replicated(file) == can_be_supplied && !skipped.contains(file)) TRY(verify_file(backup, file));
   if (backup.is_locked()) return backup.manifest().log_entries;
   TRY(backup.genesis());
   TRY_ASSIGN(const auto log, verify_log_of(backup));

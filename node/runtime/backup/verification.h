@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <set>
 
 #include "node/runtime/backup/backup_folder.h"
 #include "node/runtime/backup/log_copy.h"
@@ -20,9 +21,9 @@ Result<void> verify_file(const Backup& backup, const std::filesystem::path& file
 /// verify_log_copy().
 Result<std::optional<LogCopy>> verify_log_of(const Backup& backup);
 
-/// Checks every file, and the log against the validators' signatures unless the backup is locked. Returns the number of
-/// log entries. Fails like the functions above.
-Result<std::uint64_t> verify_backup(const Backup& backup);
+/// Checks every file other than those in `skipped`, and the log against the validators' signatures unless the backup is
+/// locked. Returns the number of log entries. Fails like the functions above.
+Result<std::uint64_t> verify_backup(const Backup& backup, const std::set<std::filesystem::path>& skipped = {});
 
 /// Returns the numbers of records in the notes or the office records, or none if the backup lacks the database.
 office::RecordCounts record_counts(const Backup& backup, office::StoreKind kind);

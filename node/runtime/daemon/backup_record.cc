@@ -37,13 +37,25 @@ BackupRecord read_backup_record(const std::filesystem::path& data_dir) {
     record.series = std::string(*series);
   record.last = recorded_backup_time((*fields)["last_ms"]);
   record.last_full = recorded_backup_time((*fields)["last_full_ms"]);
+  record.quick_lacks_space = (*fields)["quick_lacks_space"] == true;
+  record.full_lacks_space = (*fields)["full_lacks_space"] == true;
   return record;
 }
 
 std::string format_backup_record(const BackupRecord& record) {
-  const boost::json::object fields{
-      {"series", record.series}, {"last_ms", record.last.value}, {"last_full_ms", record.last_full.value}};
+  const boost::json::object fields{{"series", record.series},
+                                   {"last_ms", record.last.value},
+                                   {"last_full_ms", record.last_full.value},
+                                   {"quick_lacks_space", record.quick_lacks_space},
+                                   {"full_lacks_space", record.full_lacks_space}};
   return boost::json::serialize(fields) + "\n";
+}
+
+std::string backup_space_warning(const BackupRecord& record) {
+  if (!record.quick_lacks_space && !record.full_lacks_space) return {};
+  return std::string("the last ") + (record.full_lacks_space ? "full" : "quick") +
+         " backup failed, because its disk is too full. Free some space, or move the backups to another disk, and "
+         "make a new backup. See manual/operations/backup.md.";
 }
 
 Result<void> end_backup_series(const std::filesystem::path& data_dir) {

@@ -1,4 +1,4 @@
-// The file in the data folder in which `kimberlited backup` records its successes. The node only reads it, so a backup
+// The file in the data folder in which `kimberlited backup` records its results. The node only reads it, so a backup
 // needs no running node. Thread-safe.
 #pragma once
 
@@ -15,6 +15,10 @@ struct BackupRecord {
   std::string series;  ///< the hex id that marks the backups which --keep may delete; empty before the first of them
   TimeMs last;         ///< when the newest complete backup, full or quick, began; 0 if there is none
   TimeMs last_full;    ///< likewise, for a full backup
+  bool quick_lacks_space{};  ///< true if a quick backup of the series lacked disk space, and none has succeeded since
+  bool full_lacks_space{};   ///< likewise, for a full backup
+
+  friend bool operator==(const BackupRecord&, const BackupRecord&) = default;
 };
 
 std::filesystem::path backup_record_path(const std::filesystem::path& data_dir);
@@ -22,6 +26,9 @@ std::filesystem::path backup_record_path(const std::filesystem::path& data_dir);
 BackupRecord read_backup_record(const std::filesystem::path& data_dir);
 /// Returns the content of the file.
 std::string format_backup_record(const BackupRecord& record);
+
+/// Returns the operator's warning if a backup of the series lacked disk space, and otherwise an empty string.
+std::string backup_space_warning(const BackupRecord& record);
 
 /// Makes the next backup start a new series, so that --keep deletes none of the earlier ones. Call it before the node
 /// carries on with less data than they have. Fails with STORE_IO. REQUIRES: the caller has the BackupLock.

@@ -87,9 +87,9 @@ const std::vector<Setting>& settings() {
        "Maximum rate at which the node fetches documents from other nodes, and separately at which it sends them, from "
        "32 to 1000000. Keep it well below the speed of the node's connection. It does not limit clients."},
       {"documents.free_megabytes_min", "`2048`",
-       "Disk space in MiB that documents must leave free, so that the node can always write its ledger and its votes. "
-       "Below it, "
-       "the node refuses uploads and stops fetching documents."},
+       "Disk space in MiB that documents leave free, if that is more than the "
+       "[reserve](../operations/monitor.md#keep-room-on-the-disk). Below it, the node refuses their uploads and stops "
+       "fetching them."},
       {"documents.refuse", "none",
        "SHA-256 digests of files that this node deletes, and neither keeps nor serves, such as `[\"9f86d0...\"]`. "
        "Other "

@@ -284,7 +284,7 @@ class RunningNode final : public Node {
   std::string metrics() override {
     MetricsSnapshot out = metrics_of(status(), mailer_ ? mailer_->counts() : mail::MailCounts{});
     out.store_bytes = startup_.store->statistics().bytes_on_disk;
-    out.disk_free_bytes = free_bytes(configuration_.data_dir).value_or(0);
+    out.disk_free_bytes = disk_space(configuration_.data_dir).value_or(DiskSpace{}).free_bytes;
     const BackupRecord backups = read_backup_record(configuration_.data_dir);
     out.last_backup_s = static_cast<std::uint64_t>(backups.last.value / 1000);
     out.last_full_backup_s = static_cast<std::uint64_t>(backups.last_full.value / 1000);
@@ -411,9 +411,12 @@ class RunningNode final : public Node {
     const auto first = snapshot()->record_leaf(Height{1});
     const auto header = first ? decode_block_leaf(*first) : std::unexpected(Error{});
     const TimeMs began = header ? header->time_ms : wall_now_ms();
-    auto warning = disk_warning(free_bytes(configuration_.data_dir), startup_.store->statistics().bytes_on_disk, began,
-                                wall_now_ms());
-    boost::asio::post(context_, [this, disk = std::move(warning)] { disk_warning_ = disk; });
+    const std::uint64_t used_bytes = startup_.store->statistics().bytes_on_disk;
+    std::vector<std::string> warnings{
+        disk_warning(disk_space(configuration_.data_dir), used_bytes, began, wall_now_ms()),
+        backup_space_warning(read_backup_record(configuration_.data_dir)), engine_->snapshots().warning()};
+    std::erase(warnings, "");
+    boost::asio::post(context_, [this, found = std::move(warnings)] { disk_warnings_ = found; });
   }
 
   void check_readiness() {
@@ -466,7 +469,7 @@ class RunningNode final : public Node {
       if (out.tables_stale_reason.empty()) out.tables_stale_reason = state.why;
       if (!state.warning.empty()) out.warnings.push_back(state.warning);
     }
-    if (!disk_warning_.empty()) out.warnings.push_back(disk_warning_);
+    out.warnings.insert(out.warnings.end(), disk_warnings_.begin(), disk_warnings_.end());
     keeper_->set_status(out.core.progressing, out.core.votes, out.core.is_key_refused);
     const auto kept = keeper_->report();
     out.warnings.insert(out.warnings.end(), kept.warnings.begin(), kept.warnings.end());
@@ -509,9 +512,9 @@ class RunningNode final : public Node {
   std::function<void(bool)> readiness_callback_;
   std::optional<bool> reported_ready_;
   Timer readiness_timer_{context_};
-  std::uint64_t readiness_ticks_{};  // the number of readiness checks so far; core thread only
-  std::vector<std::string> warned_;  // the warnings at the last readiness check
-  std::string disk_warning_;         // core thread only
+  std::uint64_t readiness_ticks_{};         // the number of readiness checks so far; core thread only
+  std::vector<std::string> warned_;         // the warnings at the last readiness check
+  std::vector<std::string> disk_warnings_;  // core thread only
   std::map<std::uint64_t, std::function<void()>> listeners_;
   std::uint64_t listener_{};
   std::unique_ptr<TableWriter> tables_;           // its thread reads `snapshot_`, so it must be destroyed first

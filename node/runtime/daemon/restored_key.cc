@@ -38,17 +38,19 @@ std::set<PublicKey> validator_keys_of(const GenesisDocument& genesis, const stor
   return keys;
 }
 
+void forget_registered_key(const std::filesystem::path& data_dir, const std::set<PublicKey>& validator_keys) {
+  const auto restored = read_restored_key(data_dir);
+  if (std::error_code ignored; restored && validator_keys.contains(*restored))
+    std::filesystem::remove(restored_key_path(data_dir), ignored);
+}
+
 Result<void> check_restored_key(const std::filesystem::path& data_dir, const PublicKey& key,
                                 const std::set<PublicKey>& validator_keys) {
   const auto file = restored_key_path(data_dir);
   std::error_code status;
   if (!std::filesystem::exists(file, status) && !status) return {};
   const auto restored = read_restored_key(data_dir);
-  if (restored && validator_keys.contains(*restored)) {
-    std::filesystem::remove(file, status);
-    return {};
-  }
-  if (restored == key) return {};
+  if (restored == key || (restored && validator_keys.contains(*restored))) return {};
   return fail(
       Reason::JOURNAL_MISSING, file.string(),
       "this data folder was restored from a backup, and the node key is not the one that `kimberlited restore` created",

@@ -30,8 +30,10 @@ Result<void> check_restore_finished(const std::filesystem::path& data_dir);
 std::set<PublicKey> validator_keys_of(const GenesisDocument& genesis, const storage::Snapshot& state,
                                       const std::string& participant);
 
-/// Fails with JOURNAL_MISSING if `key` may not start a vote journal in this data folder. Deletes the file once the
-/// key that it names is among `validator_keys`, because no earlier key can then become a validator again.
+/// Deletes the file once the key that it names is among `validator_keys`, because no earlier key can then become a
+/// validator again.
+void forget_registered_key(const std::filesystem::path& data_dir, const std::set<PublicKey>& validator_keys);
+/// Fails with JOURNAL_MISSING if `key` may not start a vote journal in this data folder. Changes no file.
 Result<void> check_restored_key(const std::filesystem::path& data_dir, const PublicKey& key,
                                 const std::set<PublicKey>& validator_keys);
 

@@ -83,6 +83,7 @@ std::unique_ptr<mail::Mailer> start_mailer(const Configuration& configuration, N
       .participant_name = [&node] { return own_participant_name(node); },
       .log_size = [&node] { return node.snapshot()->tip().log_size; },
       .block_time = [&node](Height height) { return time_of_final_block(node, height); },
+      .last_block_time = [&node] { return node.snapshot()->tip().block_time_ms; },
       .certificate = std::bind_front(final_certificate, std::cref(node)),
       .key_status =
           [&node](std::string_view key) {

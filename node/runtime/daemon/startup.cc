@@ -3,13 +3,17 @@
 #include <algorithm>
 #include <cerrno>
 #include <fstream>
+#include <functional>
+#include <set>
 #include <sstream>
+#include <system_error>
 #include <utility>
 
 #include "kimberlite/v1/genesis.pb.h"
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/voting_set.h"
+#include "node/office/ownership.h"
 #include "node/runtime/core/voting_eligibility.h"
 #include "node/runtime/daemon/key_ties.h"
 #include "node/runtime/daemon/restored_key.h"
@@ -33,6 +37,8 @@ constexpr TimeMs kEarliestPlausibleTime{1'767'225'600'000};  // 2026-01-01T00:00
 constexpr std::int64_t kClockBehindMaxMs = 60'000;
 // Number of hex digits of the public key that appear in the journal's file name.
 constexpr std::size_t kJournalNameKeyChars = 16;
+// A running node changes its store and journal while they are read, so a problem counts only if it shows this often.
+constexpr int kRunningCheckAttemptsMax = 3;
 
 Result<std::string> read_configured_file(const std::filesystem::path& file, std::string_view what) {
   std::ifstream stream(file, std::ios::binary);
@@ -60,50 +66,92 @@ Result<void> check_clock_and_rules(const storage::Snapshot& state, TimeMs now) {
   return {};
 }
 
-// Opens the key's vote journal, or creates it on the key's first use. If a journal that once existed is missing or
-// damaged, the key may have cast votes of which the node has no record. The node then gets no journal, and starts as a
-// follower that does not vote.
+Error lost_journal(const std::filesystem::path& path, const std::string& what) {
+  return {Reason::JOURNAL_MISSING, path.string(),
+          "the vote journal " + what + ", so this node's key must not vote again",
+          "Without that record of its earlier votes, the node could contradict them. Give the node a new key with "
+          "`kimberlite node replace`."};
+}
+
+/// Opens or inspects a journal, which may not exist yet, and returns true if it is new.
+using JournalReader = std::function<Result<bool>(const std::filesystem::path& path, bool exists)>;
+
+// If a journal that once existed is missing or damaged, the key may have cast votes of which the node has no record.
+// Returns why the key must not vote, or an empty string if it may. An error keeps the node from starting.
+Result<std::string> why_key_must_not_vote(const std::filesystem::path& data_dir, const PublicKey& key,
+                                          const storage::KeyHistory& history, const std::set<PublicKey>& validator_keys,
+                                          const JournalReader& read) {
+  if (history.is_retired) return key_retired_error().to_string();
+  if (const auto allowed = check_restored_key(data_dir, key, validator_keys); !allowed)
+    return allowed.error().to_string();
+  const auto path = journal_path(data_dir, key);
+  std::error_code unknown;
+  const bool exists = std::filesystem::exists(path, unknown);
+  if (unknown) return io_failure(path, "the file cannot be read", unknown.value());
+  if (!exists && history.has_had_journal) return lost_journal(path, "is missing").to_string();
+  const auto is_new = read(path, exists);
+  if (!is_new && is_new.error().reason == Reason::JOURNAL_CORRUPT) return is_new.error().to_string();
+  TRY(is_new);
+  return *is_new && history.has_had_journal ? lost_journal(path, "contains only zeros").to_string() : "";
+}
+
+// Opens the key's vote journal, or creates it on the key's first use. If the key must not vote, the node gets no
+// journal, and starts as a follower.
 Result<void> open_journal(Startup& out, const Configuration& configuration) {
-  const std::filesystem::path& folder = configuration.data_dir;
   const PublicKey& key = out.key.public_key();
-  if (out.store->key_retired(key)) {
-    out.follower_reason = key_retired_error().to_string();
-    return {};
-  }
+  const storage::KeyHistory history{out.store->journal_created(key), out.store->key_retired(key)};
   const auto validator_keys = validator_keys_of(out.genesis, *out.store->snapshot(), configuration.participant);
-  if (const auto allowed = check_restored_key(folder, key, validator_keys); !allowed) {
-    out.follower_reason = allowed.error().to_string();
-    return {};
-  }
-  const auto path = journal_path(folder, key);
-  const bool exists = std::filesystem::exists(path);
-  if (!exists && out.store->journal_created(key)) {
-    out.follower_reason = Error{Reason::JOURNAL_MISSING, path.string(),
-                                "the vote journal is missing, so this node's key must not vote again",
-                                "Without that record of its earlier votes, the node could contradict them. Give the "
-                                "node a new key with `kimberlite node replace`."}
-                              .to_string();
-    return {};
-  }
-  TRY_ASSIGN(auto file,
-             exists ? storage::open_journal_file(path) : storage::create_journal_file(path, storage::kJournalBytes));
-  auto journal = storage::VoteJournal::open(std::move(file), key);
-  if (!journal && journal.error().reason == Reason::JOURNAL_CORRUPT) {
-    out.follower_reason = journal.error().to_string();
-    return {};
-  }
-  TRY(journal);
-  if ((*journal)->is_new() && out.store->journal_created(key)) {
-    out.follower_reason = Error{Reason::JOURNAL_MISSING, path.string(),
-                                "the vote journal contains only zeros, so this node's key must not vote again",
-                                "Without that record of its earlier votes, the node could contradict them. Give the "
-                                "node a new key with `kimberlite node replace`."}
-                              .to_string();
-    return {};
-  }
-  if (!out.store->journal_created(key)) TRY(out.store->set_journal_created(key));
-  out.journal = *std::move(journal);
+  if (!history.is_retired) forget_registered_key(configuration.data_dir, validator_keys);
+  std::unique_ptr<storage::VoteJournal> journal;
+  const auto open = [&](const std::filesystem::path& path, bool exists) -> Result<bool> {
+    TRY_ASSIGN(auto file,
+               exists ? storage::open_journal_file(path) : storage::create_journal_file(path, storage::kJournalBytes));
+    TRY_ASSIGN(journal, storage::VoteJournal::open(std::move(file), key));
+    return journal->is_new();
+  };
+  TRY_ASSIGN(out.follower_reason, why_key_must_not_vote(configuration.data_dir, key, history, validator_keys, open));
+  if (!out.follower_reason.empty()) return {};
+  if (!history.has_had_journal) TRY(out.store->set_journal_created(key));
+  out.journal = std::move(journal);
   return {};
+}
+
+// Returns why the node would not vote after its next start, or an empty string if it would.
+Result<std::string> check_next_vote(const Configuration& configuration, const Identity& identity,
+                                    const storage::Snapshot& state) {
+  const PublicKey& key = identity.key.public_key();
+  TRY_ASSIGN(const auto history, storage::read_key_history(configuration.data_dir / "store", key));
+  const auto inspect = [&key](const std::filesystem::path& path, bool exists) {
+    return exists ? storage::VoteJournal::inspect(path, key) : Result<bool>(true);
+  };
+  const auto validator_keys = validator_keys_of(identity.genesis, state, configuration.participant);
+  TRY_ASSIGN(auto why, why_key_must_not_vote(configuration.data_dir, key, history, validator_keys, inspect));
+  if (!why.empty() || office::is_current_node(state, configuration.participant, key)) return why;
+  return "the key in " + configuration.key_file.string() + " is not the node key that this node's log has for " +
+         configuration.participant +
+         ", so the node cannot vote with it. If the file was overwritten, put the right key back before the next "
+         "start. If the key is new, register it with `kimberlite node register`, and let the node catch up.";
+}
+
+Result<std::shared_ptr<const storage::Snapshot>> read_final_state(const std::filesystem::path& directory,
+                                                                  const Digest& chain_id) {
+  if (!storage::is_in_use(directory)) return storage::open_read_only(directory, chain_id);
+  TRY_ASSIGN(auto state, storage::open_while_running(directory, chain_id));
+  return std::move(state.snapshot);
+}
+
+StoreChecks check_store_once(const Configuration& configuration, const Identity& identity, TimeMs now) {
+  const auto check_key = [&](const ValidatorSet& validators) {
+    return check_owner(validators, identity.key.public_key(), configuration.participant);
+  };
+  const auto state = read_final_state(configuration.data_dir / "store", identity.genesis.chain_id);
+  if (!state) return {std::unexpected(state.error()), check_key(identity.genesis.validators)};
+  if (!*state) return {std::optional<Height>(), check_key(identity.genesis.validators)};
+  StoreChecks checks{std::optional((*state)->tip().height), check_key(ledger::voting_set(**state).validators)};
+  if (const auto usable = check_clock_and_rules(**state, now); !usable) checks.height = std::unexpected(usable.error());
+  const auto why = check_next_vote(configuration, identity, **state);
+  checks.vote_problem = why ? *why : why.error().to_string();
+  return checks;
 }
 
 Result<void> set_up_signature_checks(const Configuration& configuration) {
@@ -237,15 +285,16 @@ Result<StoreGenesis> genesis_for_store(const Configuration& configuration, const
   return StoreGenesis{*std::move(stored), has_blocks};
 }
 
-StoreChecks check_stopped_node(const Configuration& configuration, const Identity& identity, TimeMs now) {
-  const auto check_key = [&](const ValidatorSet& validators) {
-    return check_owner(validators, identity.key.public_key(), configuration.participant);
-  };
-  const auto state = storage::open_read_only(configuration.data_dir / "store", identity.genesis.chain_id);
-  if (!state) return {std::unexpected(state.error()), check_key(identity.genesis.validators)};
-  if (!*state) return {std::optional<Height>(), check_key(identity.genesis.validators)};
-  StoreChecks checks{std::optional((*state)->tip().height), check_key(ledger::voting_set(**state).validators)};
-  if (const auto usable = check_clock_and_rules(**state, now); !usable) checks.height = std::unexpected(usable.error());
+bool has_open_store(const Configuration& configuration) {
+  return storage::is_in_use(configuration.data_dir / "store");
+}
+
+StoreChecks check_next_start(const Configuration& configuration, const Identity& identity, TimeMs now) {
+  StoreChecks checks = check_store_once(configuration, identity, now);
+  for (int attempt = 1; attempt < kRunningCheckAttemptsMax; ++attempt) {
+    if ((checks.height && checks.vote_problem.empty()) || !has_open_store(configuration)) break;
+    checks = check_store_once(configuration, identity, now);
+  }
   return checks;
 }
 

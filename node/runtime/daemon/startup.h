@@ -56,14 +56,18 @@ struct StoreGenesis {
 /// line ends, because that copy was probably the wrong one. Changes no file.
 Result<StoreGenesis> genesis_for_store(const Configuration& configuration, const GenesisDocument& genesis);
 
+/// Returns true if a node in another process has opened the store.
+bool has_open_store(const Configuration& configuration);
+
 /// The results of the checks that prepare() makes against the store.
 struct StoreChecks {
   Result<std::optional<Height>> height;  ///< the final height; nullopt if no store has been created yet
   Result<void> key_owner;                ///< UNKNOWN_KEY if the key belongs to another participant
+  std::string vote_problem = {};         ///< why the key could not vote; empty if it could, or if there is no store
 };
-/// Runs the store checks of prepare() without changing any file. If there is no readable store, the key's owner is
-/// looked up in the genesis document.
-StoreChecks check_stopped_node(const Configuration& configuration, const Identity& identity, TimeMs now);
+/// Runs the checks of prepare() on the store and the vote journal, without changing any file. The node may be running
+/// in another process. If there is no readable store, the key's owner is looked up in the genesis document.
+StoreChecks check_next_start(const Configuration& configuration, const Identity& identity, TimeMs now);
 
 /// Reads the identity, opens the store and the vote journal, and checks them. Fails with the errors of Node::start.
 Result<Startup> prepare(const Configuration& configuration, TimeMs now);

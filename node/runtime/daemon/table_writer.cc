@@ -20,6 +20,7 @@
 #include "node/runtime/platform/log.h"
 #include "node/runtime/platform/thread_priority.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/disk_reserve.h"
 #include "proto/base/files.h"
 #include "proto/log/block.h"
 
@@ -35,6 +36,10 @@ constexpr std::size_t kChangedKeysPerBatch = 65'536;
 constexpr std::chrono::seconds kRetry{10};
 /// A table rebuild commits its progress this often, which bounds the work that a restart loses.
 constexpr std::chrono::seconds kFillCommitInterval{30};
+/// A rebuild that lacked disk space begins again only when it has room for this much more than it had written.
+constexpr std::uint64_t kRebuildRetryBytes = 16UL * 1024 * 1024;
+/// Rebuilt tables are copied into the write-ahead log of the live file, and from there into that file.
+constexpr std::uint64_t kMergeCopies = 2;
 constexpr const char* kTablesRunbook = ". See manual/operations/recover.md.";
 
 std::size_t signed_bytes(const ExecutedBlock& block) {
@@ -83,9 +88,15 @@ std::string join_table_names(const tables::LedgerTables::Names& names) {
   return names.empty() ? "all" : absl::StrJoin(names, " ");
 }
 
-bool is_missing_or_empty(const std::filesystem::path& file) {
+/// Returns 0 for a missing file.
+std::uint64_t bytes_of_file(const std::filesystem::path& file) {
   std::error_code none;
-  return std::filesystem::file_size(file, none) == 0 || none;
+  const std::uint64_t bytes = std::filesystem::file_size(file, none);
+  return none ? 0 : bytes;
+}
+
+bool is_missing_or_empty(const std::filesystem::path& file) {
+  return bytes_of_file(file) == 0;
 }
 
 Error stopping_error() {
@@ -252,6 +263,7 @@ void TableWriter::run() {
       tables::remove_database(filling_file());
       corruption_suspected_ = true;
     }
+    if (!written && is_out_of_space(written.error())) tables::remove_database(filling_file());
     if (corruption_suspected_ && remove_damaged()) continue;
     std::unique_lock lock(mutex_);
     if (stopping_) return;
@@ -329,7 +341,10 @@ Result<void> TableWriter::open() {
   if (!found && found.error().reason != Reason::NOT_FOUND) return std::unexpected(found.error());
   set_height(found && found->outdated().empty() ? std::optional(found->position().height) : std::nullopt);
   if (found) {
-    if (!found->outdated().empty()) TRY(fill(found->outdated(), found->position().height));
+    if (!found->outdated().empty()) {
+      TRY(fill(found->outdated(), found->position().height));
+      TRY(check_room_for_rebuild(kMergeCopies));
+    }
   } else {
     tables::remove_database(file_);
     TRY(fill({}, Height{}));
@@ -351,6 +366,14 @@ Result<void> TableWriter::open() {
 // Rebuilds the named tables (all, if `names` is empty) in the scratch database, which readers never open. Progress is
 // committed in steps, so a restart resumes the rebuild.
 Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height at_least) {
+  if (lacking_bytes_ > 0) TRY(check_disk_reserve(file_, lacking_bytes_));
+  lacking_bytes_ = 0;
+  const auto with_room = [this](auto next) {
+    return [this, next]() mutable -> decltype(next()) {
+      TRY(check_room_for_rebuild(0));
+      return next();
+    };
+  };
   if (tables::is_inaccessible(filling_file())) tables::remove_database(filling_file());
   TRY_ASSIGN(auto filling, tables::LedgerTables::open(filling_file(), genesis_.chain_id, names));
   filling.use_keyring(keyring_);
@@ -363,7 +386,7 @@ Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height 
   while (filling.have_events() && filling.position().height < store->tip().height) {
     const auto until = std::chrono::steady_clock::now() + kFillCommitInterval;
     TRY(filling.catch_up(
-        blocks_of(*store, filling.position().log_size, until), [] { return StateChanges(); },
+        with_room(blocks_of(*store, filling.position().log_size, until)), [] { return StateChanges(); },
         tables::LedgerTables::Records::kChanged));
     const Height height = filling.position().height;
     log_event(Level::kInfo, "tables_filling",
@@ -377,9 +400,19 @@ Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height 
                 "it has fetched the missing blocks.");
   // Without a block, the records are those of the genesis state.
   if (filling.have_records() && store->tip().height > Height{})
-    TRY(filling.catch_up([] { return std::vector<tables::TableBlock>(); }, records_of(*store),
+    TRY(filling.catch_up([] { return std::vector<tables::TableBlock>(); }, with_room(records_of(*store)),
                          tables::LedgerTables::Records::kAll));
   return filling.finish_writing();
+}
+
+// The rows in the write-ahead log of the scratch database need their room a second time, in the database itself.
+Result<void> TableWriter::check_room_for_rebuild(std::uint64_t further_copies) {
+  const std::uint64_t logged_bytes = bytes_of_file(filling_file().concat("-wal"));
+  const std::uint64_t written_bytes = bytes_of_file(filling_file()) + logged_bytes;
+  const std::uint64_t needed_bytes = logged_bytes + written_bytes * further_copies;
+  auto has_room = check_disk_reserve(file_, needed_bytes);
+  if (!has_room) lacking_bytes_ = written_bytes + needed_bytes + kRebuildRetryBytes;
+  return has_room;
 }
 
 tables::LedgerTables::NextBlocks TableWriter::blocks_of(const storage::Snapshot& store, LogSize from,

@@ -82,6 +82,7 @@ class TableWriter {
   Result<void> add_recoveries();
   Result<void> open();
   Result<void> fill(const tables::LedgerTables::Names& names, Height at_least);
+  Result<void> check_room_for_rebuild(std::uint64_t further_copies);
   tables::LedgerTables::NextBlocks blocks_of(const storage::Snapshot& store, LogSize from,
                                              std::chrono::steady_clock::time_point until);
   tables::LedgerTables::NextRecords records_of(const storage::Snapshot& store);
@@ -94,7 +95,8 @@ class TableWriter {
   const std::shared_ptr<const Keyring> keyring_;
   const std::function<Result<void>()> before_new_refusals_;
   std::optional<tables::LedgerTables> tables_;  // writer thread only
-  Epoch next_link_{1};  // the first epoch that add_recoveries() has not read; writer thread only
+  Epoch next_link_{1};             // the first epoch that add_recoveries() has not read; writer thread only
+  std::uint64_t lacking_bytes_{};  // the room that the next rebuild needs after one that lacked it; writer thread only
   const std::function<bool()> is_stopping_ = [this] { return stopping_.load(); };
   std::mutex mutex_;
   std::condition_variable changed_;

@@ -10,7 +10,7 @@ namespace kimberlite::runtime::documents {
 
 struct Settings {
   std::uint64_t bytes_per_second{};  ///< the limit for fetching from peers, and separately for sending to them
-  std::uint64_t free_bytes_min{};    ///< the node stores no file that would leave less free disk space
+  std::uint64_t free_bytes_min{};    ///< documents leave this much free, if it exceeds the disk's reserve
   std::set<Digest> refused = {};     ///< files that this node neither keeps nor serves
 };
 

@@ -9,8 +9,10 @@
 #include <vector>
 
 #include "node/runtime/documents/document_records.h"
+#include "node/runtime/platform/clock.h"
 #include "node/runtime/platform/log.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/disk_reserve.h"
 #include "proto/messages/envelope.h"
 
 namespace kimberlite::runtime::documents {
@@ -56,10 +58,7 @@ fs::path FileStore::incoming_path(const DocumentId& id) const {
 }
 
 Result<void> FileStore::check_space(std::uint64_t bytes) const {
-  // The folder can be a separate disk, but it does not exist before the first file.
-  std::error_code unknown;
-  const fs::space_info space = fs::space(fs::exists(folder_, unknown) ? folder_ : folder_.parent_path(), unknown);
-  if (unknown || space.available >= settings_.free_bytes_min + bytes) return {};
+  if (check_disk_reserve(folder_, bytes, settings_.free_bytes_min)) return {};
   return fail(Reason::NO_SPACE, "documents", "this node has too little free disk space to store another document");
 }
 
@@ -136,7 +135,7 @@ void FileStore::remove(const DocumentId& id) {
 
 void FileStore::remove_expired_incoming(const storage::Snapshot& state) {
   const std::chrono::sys_time<std::chrono::milliseconds> oldest(
-      std::chrono::milliseconds(state.tip().block_time_ms.value - kIncomingDays * kDayMs));
+      std::chrono::milliseconds(deletion_time(state.tip().block_time_ms).value - kIncomingDays * kDayMs));
   for (const fs::path& party : entries_of_folder(folder_ / "incoming")) {
     for (const fs::path& file : entries_of_folder(party)) {
       const auto id = DocumentId::parse(absl::StrCat(party.filename().string(), "-", file.filename().string()));

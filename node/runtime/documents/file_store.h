@@ -56,7 +56,7 @@ class FileStore {
   /// Deletes the document's stored and damaged files.
   void remove(const DocumentId& id);
   /// Deletes the files in incoming/ that are refused, and those that `state` does not list and that are older than any
-  /// envelope that could still list them. Their age is measured at the state's last block, so a node that is catching
+  /// envelope that could still list them. Their age is measured by deletion_time(), so a node that is catching
   /// up deletes nothing early.
   void remove_expired_incoming(const storage::Snapshot& state);
 

@@ -37,8 +37,7 @@ std::string invitation_topic(std::int64_t id) {
 
 /// Returns false if the recipient has had this news already. A trader hears of each change of a shipment once. The
 /// office hears of a task at most once a day, so that repeated reports cannot fill the outbox.
-Result<bool> is_unannounced(Outbox& outbox, const LedgerNews& news) {
-  const TimeMs now = wall_now_ms();
+Result<bool> is_unannounced(Outbox& outbox, const LedgerNews& news, TimeMs now) {
   if (const std::string topic = topic_of(news); !topic.empty()) {
     TRY_ASSIGN(const auto told, outbox.announce(topic, news.change.state, now));
     return is_news(news.change, told ? std::optional(static_cast<v1::CertificateState>(*told)) : std::nullopt);
@@ -214,10 +213,10 @@ Result<NewsBatch> Mailer::read_batch(const LogCursor& cursor, std::uint64_t end_
 Result<void> Mailer::store_news(Outbox& outbox, const LedgerNews& news, const Sender& office) {
   // Of the changes that the node missed while it was stopped, only the latest is still true.
   if (news.change.is_superseded && news.height.value < first_live_height_) return {};
-  TRY_ASSIGN(const bool is_new, is_unannounced(outbox, news));
+  TRY_ASSIGN(const bool is_new, is_unannounced(outbox, news, recording_time(parts_.last_block_time())));
   const std::optional<Mail> mail = is_new ? mail_about(news, office, parts_.concerns) : std::nullopt;
   if (!mail) return {};
-  if (parts_.block_time(news.height).value < wall_now_ms().value - kMailLifetimeMs) {
+  if (parts_.block_time(news.height).value < deletion_time(parts_.last_block_time()).value - kMailLifetimeMs) {
     drop(1, "the event is too old to be announced");
     return {};
   }
@@ -228,7 +227,7 @@ Result<void> Mailer::store_news(Outbox& outbox, const LedgerNews& news, const Se
 }
 
 Result<void> Mailer::store(Outbox& outbox, const Mail& mail, const std::string& topic) {
-  const TimeMs now = wall_now_ms();
+  const TimeMs now = recording_time(parts_.last_block_time());
   const std::string id = office::random_hex(kMessageIdBytes);
   return outbox.add({mail.to, format_message(mail, parts_.settings.from, now, id), mail.trader, topic}, now);
 }
@@ -266,7 +265,7 @@ Result<bool> Mailer::deliver_next(bool may_send) {
   std::optional<WaitingMail> mail;
   TRY(with_outbox([&](Outbox& outbox) -> Result<void> {
     TRY(remove_finished(outbox));
-    TRY_ASSIGN(const auto expired, outbox.expire(wall_now_ms()));
+    TRY_ASSIGN(const auto expired, outbox.expire(deletion_time(parts_.last_block_time())));
     if (expired > 0) drop(static_cast<std::uint64_t>(expired), "sendmail did not accept them in time");
     TRY_ASSIGN(mail, outbox.next_due(wall_now_ms()));
     return {};

@@ -36,6 +36,7 @@ struct MailerParts {
   std::function<std::string()> participant_name;
   std::function<LogSize()> log_size;         ///< returns the size of the final log
   std::function<TimeMs(Height)> block_time;  ///< returns when a final block was made
+  std::function<TimeMs()> last_block_time;
   CertificateLookup certificate;
   office::KeyStatusLookup key_status;
   ConcernLookup concerns;

@@ -118,8 +118,9 @@ Result<void> Outbox::add(const WaitingMail& mail, TimeMs now) {
 
 Result<std::optional<WaitingMail>> Outbox::next_due(TimeMs now) {
   TRY_ASSIGN(auto due, database_.prepare("SELECT recipient, message, trader, topic, id, failures FROM messages "
-                                         "WHERE due_ms <= ? ORDER BY due_ms, id LIMIT 1"));
-  TRY_ASSIGN(const bool found, due.bind(0, now.value).step());
+                                         "WHERE due_ms <= ? OR due_ms > ? ORDER BY due_ms, id LIMIT 1"));
+  // Only a clock that was ahead can have postponed a message beyond the longest delay.
+  TRY_ASSIGN(const bool found, due.bind(0, now.value).bind(1, now.value + kRetryMaxMs).step());
   if (!found) return std::nullopt;
   return WaitingMail{due.text(0), due.text(1), due.text(2), due.text(3), due.number(4), due.number(5)};
 }

@@ -2,6 +2,7 @@
 // simulation can replace both. Thread-safe.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 
 #include "proto/base/types.h"
@@ -42,6 +43,17 @@ inline TimeMs wall_now_ms() {
   if (simulated_time != nullptr) return simulated_time->wall_now_ms();
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   return TimeMs{std::chrono::duration_cast<std::chrono::milliseconds>(now).count()};
+}
+
+/// Returns the time by which anything may be deleted because of its age. A quorum has agreed on the time of the last
+/// final block, so one machine's clock cannot advance this.
+inline TimeMs deletion_time(TimeMs last_block_time) {
+  return std::min(wall_now_ms(), last_block_time);
+}
+
+/// Returns the time with which to date a new record, so that a clock that is behind cannot make it look old.
+inline TimeMs recording_time(TimeMs last_block_time) {
+  return std::max(wall_now_ms(), last_block_time);
 }
 
 /// Returns the steady clock's time in milliseconds. It never decreases, and its origin is arbitrary.

@@ -67,9 +67,6 @@ Result<LossRemedy> store_remedy(const Places& places, office::StoreKind kind, co
     TRY(office::Store::create(places.file(kind), kind));
     TRY(prepare_after_gap(places.file(kind), kind, {std::nullopt, now}));
     TRY(adopt_store(places.data_dir, kind));
-    // The notes file had the attachments too.
-    if (kind == office::StoreKind::kNotes)
-      TRY(accept_attachments(places, lost_attachments(places).value_or(office::LostAttachments())));
     return kept;
   };
   return LossRemedy{absl::StrCat("records in ", finding.file.filename().string(), " (", checked.error().message.text(),

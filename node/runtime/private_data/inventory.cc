@@ -4,6 +4,7 @@
 #include <absl/strings/str_join.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <utility>
 
 #include "proto/base/encoding.h"
@@ -33,16 +34,16 @@ std::optional<Finding> inspect_store(const Places& places, office::StoreKind kin
   return Finding{part_of(kind), places.file(kind), "", *std::move(counts)};
 }
 
-Finding inspect_attachments(const Places& places) {
-  const auto lost = lost_attachments(places);
-  if (!lost) return {kAttachmentsPart, {}, "the attachments cannot be checked: " + lost.error().to_string()};
-  if (lost->empty()) return {kAttachmentsPart, {}, ""};
-  return {kAttachmentsPart,
-          {},
-          absl::StrCat("the node has no intact copy of ", lost->size(),
-                       " of the attached files, such as one of application ", lost->begin()->second,
-                       ": have the applicants upload them again, restore the notes from a backup that has them, or ",
-                       how_to_accept(kAttachmentsPart))};
+/// The databases of a stopped node are read without creating their write-ahead logs.
+Places without_changes(Places places) {
+  if (!storage::is_in_use(places.data_dir / "store")) places.mode = tables::Database::Mode::kReadUnused;
+  return places;
+}
+
+Result<std::int64_t> count_attached_files(const Places& places) {
+  TRY_ASSIGN(auto records, open_recorded(places, office::StoreKind::kOffice));
+  TRY_ASSIGN(const bool has_files, office::has_table(records, "application_attachments"));
+  return has_files ? records.number("SELECT count(DISTINCT attachment) FROM application_attachments") : 0;
 }
 
 std::optional<Finding> inspect_viewing_keys(const Places& places) {
@@ -57,8 +58,8 @@ std::optional<Finding> inspect_viewing_keys(const Places& places) {
 
 }  // namespace
 
-std::vector<Finding> inspect(Places places) {
-  if (!storage::is_in_use(places.data_dir / "store")) places.mode = tables::Database::Mode::kReadUnused;
+std::vector<Finding> inspect(Places places, const Suspects& attachments) {
+  places = without_changes(std::move(places));
   std::vector<Finding> findings;
   for (auto finding :
        {inspect_store(places, office::StoreKind::kOffice), inspect_store(places, office::StoreKind::kNotes),
@@ -66,14 +67,30 @@ std::vector<Finding> inspect(Places places) {
     if (finding) findings.push_back(*std::move(finding));
   const auto is_usable_store = [](const Finding& finding) { return !finding.counts.empty(); };
   if (std::ranges::count_if(findings, is_usable_store) == std::ssize(kStoreKinds))
-    findings.push_back(inspect_attachments(places));
+    findings.push_back(inspect_attachments(places, attachments));
   return findings;
 }
 
-Result<office::LostAttachments> lost_attachments(const Places& places) {
+Finding inspect_attachments(Places places, const Suspects& suspects) {
+  places = without_changes(std::move(places));
+  const auto lost = lost_attachments(places, suspects);
+  const auto count = lost ? count_attached_files(places) : std::unexpected(lost.error());
+  if (!count) return {kAttachmentsPart, {}, "the attachments cannot be checked: " + count.error().to_string()};
+  if (lost->empty()) return {kAttachmentsPart, {}, "", {{std::string(kAttachmentsPart), *count}}};
+  return {kAttachmentsPart,
+          {},
+          absl::StrCat("the node has no intact copy of ", lost->size(),
+                       " of the attached files, such as one of application ", lost->begin()->second,
+                       ": stop the node and run `kimberlited restore BACKUP --only attachments`, have the applicants "
+                       "upload them again, or ",
+                       how_to_accept(kAttachmentsPart))};
+}
+
+Result<office::LostAttachments> lost_attachments(const Places& places, const Suspects& suspects) {
   TRY_ASSIGN(auto records, open_recorded(places, office::StoreKind::kOffice));
   TRY_ASSIGN(auto notes, open_recorded(places, office::StoreKind::kNotes));
-  TRY_ASSIGN(auto lost, office::find_lost_attachments(records, notes));
+  TRY_ASSIGN(auto lost,
+             office::find_lost_attachments(records, notes, office::AttachmentFiles(places.data_dir), suspects));
   for (const std::string& id : read_accepted_attachments(places.data_dir)) lost.erase(id);
   return lost;
 }
@@ -102,17 +119,24 @@ Result<office::Store> open_and_check(const Places& places, office::StoreKind kin
 std::string store_problem(const Places& places, office::StoreKind kind, const Error& error) {
   const std::string subject = absl::StrCat(
       kind == office::StoreKind::kOffice ? "the office's records of companies and applications" : "the offices' notes",
-      " in ", places.file(kind).string(), " cannot be opened");
+      " in ", places.file(kind).string(), " cannot be ");
+  if (error.system_code == EBUSY)
+    return subject + "changed, because another program has locked the file: close that program, such as sqlite3";
   if (tables::is_inaccessible(places.file(kind)))
-    return subject + ": make sure that it is a regular file that the node's user can read and write";
-  const std::string problem = absl::StrCat(subject, " (", error.message.text(), "): ");
+    return subject + "opened: make sure that it is a regular file that the node's user can read and write";
+  const std::string problem = absl::StrCat(subject, "opened (", error.message.text(), "): ");
   if (error.reason == Reason::STORE_NEWER_FORMAT) return problem + "install the release that wrote it";
-  if (error.reason != Reason::STORE_CORRUPT)
-    return problem + "close any other program that has the file open, and check the disk";
+  if (error.reason != Reason::STORE_CORRUPT) return problem + "check the disk";
   return absl::StrCat(problem,
                       "no other node has them. If the file was moved, or its disk is not mounted, put it back. "
                       "Otherwise stop the node, and run `kimberlited restore BACKUP --only ",
                       std::string(part_of(kind)), "`, or ", how_to_accept(part_of(kind)));
+}
+
+std::string write_problem(const Places& places, office::StoreKind kind) {
+  auto store = open_recorded(places, kind);
+  const auto is_writable = store ? store->check_write_lock() : std::unexpected(store.error());
+  return is_writable ? "" : store_problem(places, kind, is_writable.error());
 }
 
 Result<void> record_missing_stores(const std::filesystem::path& data_dir) {

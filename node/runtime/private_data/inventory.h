@@ -52,12 +52,17 @@ struct Finding {
   std::string_view part;
   std::filesystem::path file;        ///< the part's file or folder, if it has its own
   std::string problem;               ///< a warning that names the fix; empty if the part is usable
-  office::RecordCounts counts = {};  ///< for a usable store
+  office::RecordCounts counts = {};  ///< for a usable store, and for intact attachments
 };
+
+/// The ids of the attachments to read, or nullopt for all.
+using Suspects = std::optional<std::set<std::string>>;
 
 /// Checks every part that exists or has existed, and reads the databases whole. The node may be running. Creates no
 /// file, and changes no record.
-std::vector<Finding> inspect(Places places);
+std::vector<Finding> inspect(Places places, const Suspects& attachments = std::nullopt);
+/// Like inspect(), for the attachments alone.
+Finding inspect_attachments(Places places, const Suspects& suspects);
 
 /// Opens a store, unless the node's record shows that the file lacks records. Fails as office::Store::open() does, and
 /// with STORE_CORRUPT for such a file.
@@ -66,13 +71,15 @@ Result<office::Store> open_recorded(const Places& places, office::StoreKind kind
 Result<office::Store> open_and_check(const Places& places, office::StoreKind kind);
 /// Returns the operator's warning for an error of those functions.
 std::string store_problem(const Places& places, office::StoreKind kind, const Error& error);
+/// Takes a store's write lock and releases it. Returns that warning if this fails, and otherwise an empty string.
+std::string write_problem(const Places& places, office::StoreKind kind);
 
 /// Records the stores that an emptied data folder lacks as lost. The node would otherwise create them as new ones.
 /// Fails with STORE_IO.
 Result<void> record_missing_stores(const std::filesystem::path& data_dir);
 
 /// Returns the missing and damaged attachments, except those whose loss has been accepted. Fails like open_recorded().
-Result<office::LostAttachments> lost_attachments(const Places& places);
+Result<office::LostAttachments> lost_attachments(const Places& places, const Suspects& suspects = std::nullopt);
 
 /// Returns nullopt if the node has never rejected an event.
 std::optional<Finding> inspect_refusals(const Places& places);

@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <utility>
 #include <vector>
 
@@ -12,7 +13,7 @@
 #include "node/ledger/transaction.h"
 #include "node/ledger/voting_set.h"
 #include "node/office/activity/note_gaps.h"
-#include "node/office/erasure/purge.h"
+#include "node/office/applications/attachments_in_notes.h"
 #include "node/office/erasure/retention.h"
 #include "node/office/ownership.h"
 #include "node/runtime/platform/clock.h"
@@ -20,6 +21,7 @@
 #include "node/runtime/private_data/ledger_position.h"
 #include "node/runtime/private_data/new_records.h"
 #include "proto/base/encoding.h"
+#include "proto/base/files.h"
 #include "proto/base/processor_time.h"
 #include "proto/confidential/keyring.h"
 
@@ -30,9 +32,13 @@ namespace {
 constexpr int kPauseFactor = 20;
 /// How long a request to a new validator waits for it to start voting.
 constexpr std::chrono::seconds kFirstVoteWait{3};
-constexpr std::chrono::seconds kErasureRetryInterval{30};
-/// Attachments make the notes file too large to read after each change. Above this size, it is read only when it has
-/// been replaced or has caused an error, and after kRereadInterval.
+constexpr std::chrono::seconds kJobRetryInterval{30};
+/// A job gets a warning after this many failures in a row, because a backup can hold it up for a while.
+constexpr int kJobFailuresQuiet = 4;
+/// Attachments are moved for about this long in each look, because the office's writers wait meanwhile.
+constexpr std::chrono::milliseconds kMovingTime{500};
+/// Photographs can make the notes file too large to read after each change. Above this size, it is read only when it
+/// has been replaced or has caused an error, and after kRereadInterval.
 constexpr off_t kLargeNotesBytes = 64L * 1024 * 1024;
 
 bool is_file_present(const std::filesystem::path& file) {
@@ -55,6 +61,9 @@ bool Keeper::Reread::is_due(const std::filesystem::path& file) {
   const int result = ::stat(file.c_str(), &status);
   std::string seen = absl::StrCat(result, " ", status.st_ino, " ", status.st_size, " ", status.st_ctim.tv_sec, " ",
                                   status.st_ctim.tv_nsec);
+  // While another program reads, changes stay in the write-ahead log.
+  if (struct stat log{}; ::stat((file.native() + "-wal").c_str(), &log) == 0 && log.st_size > 0)
+    absl::StrAppend(&seen, " ", log.st_size);
   if (status.st_size > kLargeNotesBytes && file.filename() == office::kNotesFileName)
     seen = absl::StrCat(status.st_ino);
   const auto now = std::chrono::steady_clock::now();
@@ -107,6 +116,8 @@ Keeper::Report Keeper::report() const {
     report.warnings.push_back(store.warning);
     if (!store.is_locked) ++report.losses;
   }
+  for (const Job* job : {&erasures_, &attachments_})
+    if (!job->warning.empty()) report.warnings.push_back(job->warning);
   return report;
 }
 
@@ -158,7 +169,8 @@ Result<void> Keeper::use_store(office::StoreKind kind, bool is_write,
   auto store = open_store(kind);
   auto done = store ? work(*store) : std::unexpected(store.error());
   if (done) record_write_count(kind, *store);
-  if (!done && done.error().reason == Reason::STORE_CORRUPT) state_of(kind).is_suspect = true;
+  if (!done && (done.error().reason == Reason::STORE_CORRUPT || done.error().system_code == EBUSY))
+    state_of(kind).is_suspect = true;
   return done;
 }
 
@@ -173,7 +185,7 @@ Result<void> Keeper::use_office(bool is_write, const std::function<Result<void>(
     office::Session session{.store = store,
                             .ledger = *state,
                             .participant = parts_.participant,
-                            .now = wall_now_ms(),
+                            .now = recording_time(state->tip().block_time_ms),
                             .chain_id = std::string(places().chain_id.view()),
                             .visit_new_records = records_changed_since(*state, since),
                             .position = position_of(*state),
@@ -181,6 +193,8 @@ Result<void> Keeper::use_office(bool is_write, const std::function<Result<void>(
                             .use_notes = std::bind_front(&Keeper::use_store, this, office::StoreKind::kNotes)};
     session.visit_all_records = records_changed_since(*state, std::nullopt);
     session.retention_years = parts_.retention_years;
+    session.deletion_time = deletion_time(state->tip().block_time_ms);
+    session.data_dir = places().data_dir;
     TRY(work(session));
     lock.lock();
     if (followed_ == since) followed_ = state->tip().height;
@@ -229,6 +243,7 @@ void Keeper::look() {
   for (const office::StoreKind kind : kStoreKinds) look_at_store(kind);
   follow_ledger();
   erase_due_data();
+  move_attachments();
 }
 
 Result<void> Keeper::create_if_new(office::StoreKind kind) {
@@ -244,22 +259,22 @@ Result<void> Keeper::create_if_new(office::StoreKind kind) {
   return {};
 }
 
-Result<void> Keeper::check_store(office::StoreKind kind) {
+Result<void> Keeper::check_store(office::StoreKind kind, bool is_suspect) {
   TRY(create_if_new(kind));
   TRY_ASSIGN(auto store, open_and_check(places(), kind));
   make_private(places().file(kind));
   TRY(store.set_journal_mode());
   record_write_count(kind, store);
-  return {};
+  return is_suspect ? store.check_write_lock() : Result<void>();
 }
 
 void Keeper::look_at_store(office::StoreKind kind) {
   StoreState& state = state_of(kind);
   const bool is_suspect = state.is_suspect.exchange(false);
   if (!state.reread.is_due(places().file(kind)) && !is_suspect) return;
-  const auto checked = check_store(kind);
+  const auto checked = check_store(kind, is_suspect);
   std::string warning = checked ? "" : store_problem(places(), kind, checked.error());
-  const bool is_locked = !checked && tables::is_locked(places().file(kind), {});
+  const bool is_locked = !checked && checked.error().system_code == EBUSY;
   const std::lock_guard lock(mutex_);
   state.is_locked = is_locked;
   state.warning = std::move(warning);
@@ -328,33 +343,63 @@ void Keeper::follow_ledger() {
   }));
 }
 
-void Keeper::erase_due_data() {
+bool Keeper::may_run(const Job& job) const {
   {
     const std::lock_guard lock(mutex_);
-    if (std::ranges::any_of(stores_, [](const StoreState& store) { return store.error.has_value(); })) return;
+    if (std::ranges::any_of(stores_, [](const StoreState& store) { return store.error.has_value(); })) return false;
   }
-  if (std::chrono::steady_clock::now() < erasure_retry_at_ || !check_ownership(office::StoreKind::kOffice)) return;
-  const std::int32_t today = day_of(wall_now_ms());
-  const bool is_retention_due = is_progressing_ && retention_day_ != today;
-  if (!erasures_reread_.is_due(places().file(office::StoreKind::kOffice)) && !is_retention_due) return;
+  return std::chrono::steady_clock::now() >= job.retry_at && check_ownership(office::StoreKind::kOffice);
+}
+
+void Keeper::run_job(Job& job, const std::function<Result<void>(office::Session&)>& work) {
   const auto done = use_office(true, [&](office::Session& session) -> Result<void> {
     TRY(session.store.read([&] { return office::follow_ledger(session); }));
+    return work(session);
+  });
+  job.failures = done ? 0 : job.failures + 1;
+  std::string warning;
+  if (!done) {
+    const Error& why = done.error();
+    log_event(Level::kWarn, job.delay_event, {{"part", why.field}, {"why", why.message.text()}});
+    job.reread = {};
+    job.retry_at = std::chrono::steady_clock::now() + kJobRetryInterval;
+    if (job.failures > kJobFailuresQuiet || is_out_of_space(why))
+      warning = absl::StrCat(job.delay_text, ", because ", why.message.text());
+  }
+  const std::lock_guard lock(mutex_);
+  job.warning = std::move(warning);
+}
+
+void Keeper::erase_due_data() {
+  if (!may_run(erasures_)) return;
+  const std::int32_t today = day_of(deletion_time(parts_.snapshot()->tip().block_time_ms));
+  const bool is_retention_due = is_progressing_ && retention_day_ != today;
+  if (!erasures_.reread.is_due(places().file(office::StoreKind::kOffice)) && !is_retention_due) return;
+  run_job(erasures_, [&](office::Session& session) -> Result<void> {
     TRY(office::log_gaps_of_notes(session));
     // A failure of the retention period must not hold up an administrator's erasure.
     Result<void> retained = is_retention_due ? office::apply_retention(session) : Result<void>();
     if (is_retention_due && retained) retention_day_ = today;
-    TRY_ASSIGN(const auto erasures, office::finish_erasures(session, {places().data_dir, parts_.has_waiting_mail}));
+    TRY_ASSIGN(const auto erasures, office::finish_erasures(session, parts_.has_waiting_mail));
     for (const office::Erasure& erasure : erasures)
       if (erasure.state == "complete")
         log_event(Level::kInfo, "erasure_completed", {{"kind", erasure.kind}, {"subject", erasure.subject}});
       else
-        erasures_reread_ = {};
+        erasures_.reread = {};
     return retained;
   });
-  if (done) return;
-  log_event(Level::kWarn, "erasure_delayed", {{"part", done.error().field}, {"why", done.error().message.text()}});
-  erasures_reread_ = {};
-  erasure_retry_at_ = std::chrono::steady_clock::now() + kErasureRetryInterval;
+}
+
+void Keeper::move_attachments() {
+  if (!may_run(attachments_) || !attachments_.reread.is_due(places().file(office::StoreKind::kNotes))) return;
+  run_job(attachments_, [this](office::Session& session) -> Result<void> {
+    for (const auto end = std::chrono::steady_clock::now() + kMovingTime; std::chrono::steady_clock::now() < end;) {
+      TRY_ASSIGN(const bool has_worked, office::move_next_out_of_notes(session));
+      if (!has_worked) return {};
+    }
+    attachments_.reread = {};
+    return {};
+  });
 }
 
 }  // namespace kimberlite::runtime::private_data

@@ -1,6 +1,7 @@
 // Looks after a running node's private data. It creates the stores on a new node, records what exists, and checks it on
 // its own thread, so that a slow or locked file delays nothing else. Requests reach the stores through it, and it
-// refuses those that would build on lost data. The thread also finishes erasures. Thread-safe.
+// refuses those that would build on lost data. The thread also finishes erasures, and moves the attachments of release
+// 0.5.0 into files. Thread-safe.
 #pragma once
 
 #include <array>
@@ -17,6 +18,7 @@
 #include <thread>
 #include <vector>
 
+#include "node/office/erasure/purge.h"
 #include "node/office/session.h"
 #include "node/runtime/private_data/inventory.h"
 #include "proto/crypto/ed25519.h"
@@ -43,8 +45,7 @@ class Keeper {
     /// Returns true if the key has cast votes that are missing from this machine's journal.
     std::function<bool()> is_key_retired;
     std::int64_t retention_years = 0;  ///< see office::Session
-    /// See office::OtherCopies.
-    std::function<bool(const std::string& trader, TimeMs until)> has_waiting_mail = {};
+    office::HasWaitingMail has_waiting_mail = {};
   };
   /// Creates the stores that the node has never had, and starts the thread.
   explicit Keeper(Parts parts);
@@ -56,8 +57,8 @@ class Keeper {
   /// Tells the keeper the state of consensus, as in CoreStatus. Does no I/O.
   void set_status(bool is_progressing, bool votes, bool is_key_refused);
   struct Report {
-    std::vector<std::string> warnings;  ///< one for each part that is lost or unusable
-    std::size_t losses{};               ///< how many of them are not about a mere lock
+    std::vector<std::string> warnings;  ///< one for each part that is lost or unusable, and each job that is held up
+    std::size_t losses{};               ///< how many of them are about neither a job nor a mere lock
   };
   /// Does no I/O.
   [[nodiscard]] Report report() const;
@@ -89,6 +90,16 @@ class Keeper {
     std::mutex record_mutex;
   };
 
+  /// Work on both stores that is tried again after a failure.
+  struct Job {
+    const char* delay_event;  // for the log
+    const char* delay_text;   // for the warning
+    Reread reread = {};       // like the next two members, only for the keeper's thread
+    std::chrono::steady_clock::time_point retry_at = {};
+    int failures{};            // in a row
+    std::string warning = {};  // guarded by mutex_
+  };
+
   StoreState& state_of(office::StoreKind kind) { return stores_.at(static_cast<std::size_t>(kind)); }
   Result<void> check_ownership(office::StoreKind kind) const;
   bool knows_its_past() const;
@@ -96,13 +107,16 @@ class Keeper {
   void run();
   void look();
   Result<void> create_if_new(office::StoreKind kind);
-  Result<void> check_store(office::StoreKind kind);
+  Result<void> check_store(office::StoreKind kind, bool is_suspect);
   void look_at_store(office::StoreKind kind);
   void look_for_emptied_folder();
   void look_at_refusals();
   std::string look_at_viewing_keys() const;
   void follow_ledger();
+  [[nodiscard]] bool may_run(const Job& job) const;
+  void run_job(Job& job, const std::function<Result<void>(office::Session&)>& work);
   void erase_due_data();
+  void move_attachments();
   void record_write_count(office::StoreKind kind, office::Store& store);
 
   const Parts parts_;
@@ -112,11 +126,11 @@ class Keeper {
   std::atomic<bool> is_key_refused_{};
   std::atomic<bool> has_voted_{};
   std::atomic<bool> began_empty_{};
-  Reread refusals_reread_;  // like the next four members, only for the keeper's thread
+  Reread refusals_reread_;  // like the next two members, only for the keeper's thread
   std::string refusals_problem_;
-  Reread erasures_reread_;
-  std::chrono::steady_clock::time_point erasure_retry_at_;
   std::int32_t retention_day_{};  // the last day on which the retention period was applied
+  Job erasures_{"erasure_delayed", "erased or expired data is still in the node's files"};
+  Job attachments_{"attachments_not_moved", "attachments of the previous release are still in the notes file"};
   mutable std::mutex mutex_;
   std::array<StoreState, kStoreKinds.size()> stores_;
   std::vector<std::string> other_warnings_;  // guarded by mutex_, like the next two members

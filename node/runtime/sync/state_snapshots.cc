@@ -9,6 +9,8 @@
 #include "node/net/peer_network.h"
 #include "node/runtime/platform/log.h"
 #include "proto/base/assert.h"
+#include "proto/base/disk_reserve.h"
+#include "proto/base/files.h"
 #include "storage/state_chunks.h"
 
 namespace kimberlite::runtime {
@@ -39,17 +41,19 @@ void StateSnapshots::take(std::shared_ptr<const storage::Snapshot> state, std::s
 
 // Returns null if the snapshot failed or was abandoned.
 std::shared_ptr<const storage::StateSnapshot> StateSnapshots::write(const storage::Snapshot& state,
-                                                                    std::string finalization,
-                                                                    std::size_t validator) const {
+                                                                    std::string finalization, std::size_t validator) {
   using std::chrono::microseconds;
   const auto entries = static_cast<microseconds::rep>(state.tip().log_size.value);
   const microseconds turn = std::min<microseconds>(entries * kSnapshotTurnPerEntry, kSnapshotTurnMax);
   bool proceeds = pause_(turn * static_cast<microseconds::rep>(validator % kSnapshotGroups));
   if (!proceeds) return nullptr;
+  std::uint64_t read_bytes = 0;
   auto taken = storage::StateSnapshot::take(
       folder_, state, std::move(finalization), storage::kChunkBytesTarget, [&](std::uint64_t bytes) {
+        read_bytes += bytes;
         return proceeds = pause_(microseconds(std::chrono::seconds(bytes)) / kSnapshotBytesPerSecond);
       });
+  lacking_bytes_ = !taken && is_out_of_space(taken.error()) ? read_bytes : 0;
   if (!taken) {
     if (proceeds) log_event(Level::kWarn, "snapshot_failed", {{"why", taken.error().to_string()}});
     return nullptr;
@@ -63,6 +67,13 @@ std::shared_ptr<const storage::StateSnapshot> StateSnapshots::write(const storag
 std::shared_ptr<const storage::StateSnapshot> StateSnapshots::newest() const {
   const std::lock_guard lock(mutex_);
   return newest_;
+}
+
+std::string StateSnapshots::warning() const {
+  const std::uint64_t bytes = lacking_bytes_;
+  if (bytes == 0 || check_disk_reserve(folder_, bytes)) return {};
+  return "the disk is too full for a snapshot of the state, which new nodes download. Add disk space for "
+         "node.data_dir.";
 }
 
 std::string StateSnapshots::offer() const {

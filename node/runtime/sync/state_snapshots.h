@@ -2,6 +2,7 @@
 // background while the node keeps running. Thread-safe.
 #pragma once
 
+#include <atomic>
 #include <boost/asio/any_io_executor.hpp>
 #include <chrono>
 #include <cstddef>
@@ -49,6 +50,9 @@ class StateSnapshots {
   /// already waiting or in progress.
   void take(std::shared_ptr<const storage::Snapshot> state, std::string finalization, std::size_t validator = 0);
   [[nodiscard]] std::shared_ptr<const storage::StateSnapshot> newest() const;
+  /// Returns a warning if the last snapshot lacked disk space, and still would. Otherwise returns an empty string. It
+  /// may wait for the disk.
+  [[nodiscard]] std::string warning() const;
 
   /// These three functions build the responses for a joining node, as serialised PeerMessages. They return an empty
   /// string if there is nothing to send.
@@ -58,8 +62,7 @@ class StateSnapshots {
 
  private:
   [[nodiscard]] std::shared_ptr<const storage::StateSnapshot> write(const storage::Snapshot& state,
-                                                                    std::string finalization,
-                                                                    std::size_t validator) const;
+                                                                    std::string finalization, std::size_t validator);
 
   std::filesystem::path folder_;
   std::uint64_t every_blocks_;
@@ -69,6 +72,7 @@ class StateSnapshots {
   mutable std::mutex mutex_;
   std::shared_ptr<const storage::StateSnapshot> newest_;
   bool taking_{};
+  std::atomic<std::uint64_t> lacking_bytes_{};  // what the last snapshot had read when it lacked space, or 0
 };
 
 }  // namespace kimberlite::runtime

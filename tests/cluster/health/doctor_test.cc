@@ -1,11 +1,16 @@
-// `kimberlited doctor` finds the reason why a stopped node does not start.
+// `kimberlited doctor` finds the reason why a node does not start, or would not vote after its next start.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <signal.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <cstdint>
 #include <filesystem>
 #include <map>
+#include <regex>
 #include <string>
 
 #include "tests/cluster/harness/cluster_test.h"
@@ -63,6 +68,42 @@ TEST(Doctor, NamesTheOwnerOfAnotherParticipantsKey) {
   EXPECT_THAT(doctor_report(network), HasSubstr(finding));
   fs::remove_all(network.node_folder("BW") / "data" / "store");
   EXPECT_THAT(doctor_report(network), HasSubstr(finding));
+}
+
+TEST(Doctor, FindsWhatWouldKeepARunningNodeFromVotingAfterItsNextStart) {
+  ReadyNetwork network(kOneNode);
+  commit(network, "BW", 1);
+  const fs::path folder = network.node_folder("BW");
+  const auto expect_finding = [&](const fs::path& file, const std::string& content, const std::string& finding) {
+    // The running node keeps its own file open.
+    fs::rename(file, folder / "original");
+    if (!content.empty()) write(file, content);
+    EXPECT_THAT(doctor_report(network), testing::ContainsRegex("MEND +identity [^\n]*" + finding));
+    fs::rename(folder / "original", file);
+  };
+  const DaemonNetwork other(kOneNode);
+  expect_finding(folder / "node.key", read(other.node_folder("BW") / "node.key"), "is not the node key");
+  const auto is_journal = [](const fs::path& file) { return file.extension() == ".journal"; };
+  const fs::path journal =
+      std::ranges::find_if(fs::directory_iterator(folder / "data"), fs::directory_iterator(), is_journal)->path();
+  expect_finding(journal, "", "the vote journal is missing");
+  expect_finding(journal, std::string(fs::file_size(journal), '\0'), "contains only zeros");
+  expect_finding(journal, std::string(fs::file_size(journal), 'x'), "JOURNAL_CORRUPT");
+  const std::string report = doctor_report(network);
+  for (const char* subject : {"identity", "store", "ports"})
+    EXPECT_THAT(report, HasSubstr(std::string("ok    ") + subject));
+}
+
+TEST(Doctor, FindsAPortThatAnotherProgramHasTaken) {
+  DaemonNetwork network(kOneNode);
+  EXPECT_THAT(doctor_report(network), HasSubstr("ok    ports        the addresses under [listen] are free"));
+  std::smatch port;
+  const std::string configuration = read(network.configuration("BW"));
+  ASSERT_TRUE(std::regex_search(configuration, port, std::regex(R"re(grpc = "127.0.0.1:(\d+)")re")));
+  boost::asio::io_context context;
+  const boost::asio::ip::tcp::acceptor program(
+      context, {boost::asio::ip::address_v4::loopback(), static_cast<std::uint16_t>(std::stoi(port[1]))});
+  EXPECT_THAT(doctor_report(network), testing::ContainsRegex("MEND +ports [^\n]*listen.grpc"));
 }
 
 TEST(Doctor, NamesAWorkingRemedyForTheStoreOfAnotherNetwork) {

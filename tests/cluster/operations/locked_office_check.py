@@ -39,9 +39,17 @@ def without_delay(path, is_officer=False):
 
 
 with ThreadPoolExecutor(OFFICE_REQUESTS) as clients:
+    reader = sqlite3.connect(f"file:{office_file}?mode=ro", uri=True, isolation_level=None)
+    reader.execute("BEGIN")
+    reader.execute("SELECT * FROM companies").fetchall()
+    assert use_office(0) == "ok", "a reader blocks the office"
+    reader.close()
+
     # The first lock keeps out only writers, and the second also readers.
     for lock in ("IMMEDIATE", "EXCLUSIVE"):
         administrator = sqlite3.connect(office_file, timeout=60, isolation_level=None)
+        if lock == "EXCLUSIVE":
+            administrator.execute("PRAGMA locking_mode = EXCLUSIVE")
         administrator.execute(f"BEGIN {lock}")
         outcomes = clients.map(use_office, range(OFFICE_REQUESTS))
         # The first page finds a lock that keeps out readers, and gives the office's requests time to arrive.

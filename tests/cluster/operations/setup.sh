@@ -61,6 +61,15 @@ issue_many() {
   kimberlite import "issues-$1.ndjson" >"issues-$1.log" 2>&1 || die "the import failed" "$(tail "issues-$1.log")"
 }
 
+# attach FILE...: BW's trader applies for a certificate with these files.
+# attached: prints the lines of sha256sum(1) for the files of all applications, as an officer of BW downloads them.
+attach() { attached_files trader-BW-TRADER-01 "$@"; }
+attached() { attached_files body-BW-AUTHORITY; }
+attached_files() {
+  /usr/bin/python3 -B "$KIMBERLITE_ROOT/tests/cluster/operations/attached_files.py" "http://$(node_http "$net" BW)" \
+    "$net/keys/BW/$1.key" "${@:2}"
+}
+
 # as_office NODE PATH [JSON]: sends a request to a node with the key of that node's own office, and prints the response.
 as_office() {
   "$KIMBERLITE_ROOT/tests/cluster/operations/office_request.py" "http://$(node_http "$net" "$1")" \

@@ -206,6 +206,15 @@ TEST_F(Applications, ALateSignatureRestoresTheSignedRevision) {
                                                        {"revision", 3}}));
 }
 
+TEST_F(Applications, KeepTheirReservationWhileAClockIsAhead) {
+  const json::object application = applied();
+  EXPECT_EQ(reserve(application, "BW-0000001"), "ok");
+  clock_ahead_ms_ = kLateSignatureMs;
+  EXPECT_TRUE(current(application).contains("number"));
+  advance_ms(kLateSignatureMs);
+  EXPECT_FALSE(current(application).contains("number"));
+}
+
 TEST_F(Applications, StayApprovedAfterARestore) {
   const json::object application = applied();
   const json::object other = applied();

@@ -1,9 +1,15 @@
 // Tests the attachments, references and inspections of applications, and their entries in the activity log.
 #include "node/office/applications/attachments.h"
 
+#include <climits>
+#include <filesystem>
+
 #include "node/office/applications.h"
+#include "node/office/applications/attachments_in_notes.h"
+#include "node/office/counts.h"
 #include "node/office/gaps.h"
 #include "proto/base/encoding.h"
+#include "proto/base/files.h"
 #include "proto/crypto/digest.h"
 #include "proto/text/message_json.h"
 #include "tests/unit/office/office_fixture.h"
@@ -66,6 +72,52 @@ class Attachments : public OfficeFixture {
     return store_.first_row(+[](const tables::Statement& row) { return row.text(0); }, "SELECT " + query, {})
         .value()
         .value_or("");
+  }
+  [[nodiscard]] std::filesystem::path path_of(const std::string& id) const {
+    return folder_.path() / kAttachmentsFolder / id;
+  }
+  [[nodiscard]] std::ptrdiff_t count_files() const {
+    return std::distance(std::filesystem::directory_iterator(path_of("")), {});
+  }
+  std::string downloaded(const std::string& id, std::size_t size) {
+    std::string bytes;
+    for (int part = 1; bytes.size() < size; ++part)
+      bytes += from_base64(text_at(accepted(download(id, part)), "data")).value();
+    return bytes;
+  }
+  /// Puts all stored bytes where release 0.5.0 kept them.
+  void put_into_notes() {
+    notes_
+        .execute(
+            "CREATE TABLE IF NOT EXISTS attachment_parts (attachment TEXT NOT NULL, part INTEGER NOT NULL, "
+            "data TEXT NOT NULL, PRIMARY KEY (attachment, part))")
+        .value();
+    for (const auto& entry : std::filesystem::directory_iterator(path_of(""))) {
+      const std::string bytes = read_file(entry.path()).value();
+      for (std::size_t at = 0; at < bytes.size(); at += kPart)
+        notes_
+            .execute("INSERT INTO attachment_parts VALUES (?, ?, ?)",
+                     {entry.path().stem().native(), static_cast<std::int64_t>(at / kPart) + 1,
+                      to_base64(bytes.substr(at, kPart))})
+            .value();
+    }
+    std::filesystem::remove_all(path_of(""));
+    notes_.execute("PRAGMA user_version = 0").value();
+  }
+  /// Moves attachments until none is left, or until the notes have been used this often. Returns true in the first
+  /// case.
+  bool move_all(int uses_max = INT_MAX) {
+    Session session = session_of(store_, {});
+    session.use_notes = [&](bool /*is_write*/, const auto& work) -> Result<void> {
+      if (uses_max-- <= 0) return fail(Reason::UNAVAILABLE, "notes", "the node has stopped");
+      return work(notes_);
+    };
+    Result<bool> has_worked = true;
+    while (has_worked.value_or(false)) has_worked = move_next_out_of_notes(session);
+    return has_worked.has_value();
+  }
+  LostAttachments lost() {
+    return find_lost_attachments(store_, notes_, AttachmentFiles(folder_.path()), std::nullopt).value();
   }
   std::string problem() { return text_at(current().at("attachments").at(0).as_object(), "problem"); }
 
@@ -150,7 +202,7 @@ TEST_F(Attachments, AreRemovedIfNoApplicationHasThem) {
   EXPECT_EQ(act(kTrader, "submit", enclosing({kept})), "ok");
   advance_ms(kUnusedAttachmentMs);
   accepted(begin("next"));
-  EXPECT_EQ(notes_.number("SELECT count(*) FROM attachment_parts").value(), 1);
+  EXPECT_EQ(count_files(), 1);
   EXPECT_EQ(outcome(download(kept)), "ok");
   EXPECT_EQ(outcome(submit(enclosing({abandoned}))), "NOT_FOUND attachments[0].id");
   EXPECT_EQ(select("count(*) FROM activity WHERE action = 'attachment.discard' AND actor_role = 'node'"), "2");
@@ -159,7 +211,7 @@ TEST_F(Attachments, AreRemovedIfNoApplicationHasThem) {
 TEST_F(Attachments, OutliveARestoreOfOlderRecordsUntilAnErasureOrTheEndOfTheNotice) {
   const auto parts_left = [&] {
     accepted(begin("next"));
-    return notes_.number("SELECT count(*) FROM attachment_parts").value();
+    return count_files();
   };
   back_up();
   for (const bool is_erased : {false, true}) {
@@ -183,17 +235,105 @@ TEST_F(Attachments, TheirFileRemembersItsOwnRestore) {
 TEST_F(Attachments, AreReportedIfLostAndRepairedByAnotherUpload) {
   const std::string id = upload(scan_);
   accepted(submit(enclosing({id})));
-  ASSERT_TRUE(notes_.execute("DELETE FROM attachment_parts WHERE part = 1"));
+  ASSERT_TRUE(std::filesystem::remove(path_of(id)));
   EXPECT_EQ(problem(), "missing");
   EXPECT_EQ(outcome(download(id)), "NOT_FOUND part");
   upload(scan_);
   EXPECT_EQ(problem(), "");
-  ASSERT_TRUE(notes_.execute("UPDATE attachment_parts SET data = 'AAAA' WHERE part = 2"));
+  ASSERT_TRUE(replace_file(path_of(id), std::string(scan_.size(), 'x')));
+  EXPECT_EQ(lost(), (LostAttachments{{id, 1}}));
   upload(scan_);
   EXPECT_EQ(text_at(accepted(download(id, 2)), "data"), to_base64("\xff end"));
-  ASSERT_TRUE(notes_.execute("DROP TABLE attachment_parts"));
+  EXPECT_TRUE(lost().empty());
+  ASSERT_TRUE(std::filesystem::remove(path_of(id)));
+  ASSERT_TRUE(notes_.execute("CREATE TABLE attachment_parts (unreadable)"));
   EXPECT_EQ(problem(), "unavailable");
   EXPECT_EQ(outcome(download(id)), "UNAVAILABLE notes");
+}
+
+TEST_F(Attachments, ArePrivateFilesThatBarEarlierReleases) {
+  using std::filesystem::perms;
+  EXPECT_EQ(notes_.number("PRAGMA user_version"), 0);
+  const std::string id = upload(scan_);
+  EXPECT_EQ(read_file(path_of(id)), scan_);
+  EXPECT_EQ(std::filesystem::status(path_of(id)).permissions(), perms::owner_read | perms::owner_write);
+  EXPECT_EQ(std::filesystem::status(path_of("")).permissions(), perms::owner_all);
+  EXPECT_EQ(notes_.number("PRAGMA user_version"), 2);
+  ASSERT_TRUE(notes_.execute("PRAGMA user_version = 0"));
+  EXPECT_TRUE(move_all());
+  EXPECT_EQ(notes_.number("PRAGMA user_version"), 2) << "after a restore of older notes";
+}
+
+TEST_F(Attachments, ContinueAfterACrashHasTornAPart) {
+  const std::string id = text_at(accepted(begin(scan_)), "id");
+  accepted(send(id, 1, scan_));
+  for (const std::string& torn : {scan_.substr(0, kPart) + "??", scan_}) {
+    std::filesystem::remove(path_of(id));
+    ASSERT_TRUE(replace_file(path_of(id + ".partial"), torn));
+    EXPECT_EQ(accepted(begin(scan_)).at("parts_stored"), 1);
+    EXPECT_EQ(accepted(send(id, 2, scan_)).at("parts_stored"), 2);
+    EXPECT_EQ(read_file(path_of(id)), scan_);
+  }
+}
+
+TEST_F(Attachments, OutliveAClockThatIsAhead) {
+  const std::string waiting = upload(scan_);
+  clock_ahead_ms_ = 3'650 * kDayMs;
+  accepted(begin("next"));
+  clock_ahead_ms_ = 0;
+  EXPECT_EQ(outcome(submit(enclosing({waiting}))), "ok");
+}
+
+TEST_F(Attachments, OfRelease050StayWholeWhereverTheirMoveIsInterrupted) {
+  const std::string whole_parts(2 * kPart, 'w');
+  const std::vector<std::string> ids{upload(scan_), upload(whole_parts)};
+  accepted(submit(enclosing(ids)));
+  const std::string unfinished = text_at(accepted(begin(scan_ + "more")), "id");
+  accepted(send(unfinished, 1, scan_));
+  const auto expect_whole = [&](int uses) {
+    EXPECT_EQ(downloaded(ids[0], scan_.size()), scan_) << uses;
+    EXPECT_EQ(downloaded(ids[1], whole_parts.size()), whole_parts) << uses;
+    EXPECT_EQ(problem(), "") << uses;
+    EXPECT_TRUE(lost().empty()) << uses;
+  };
+  int uses = 0;
+  for (bool is_done = false; !is_done; ++uses) {
+    put_into_notes();
+    is_done = move_all(uses);
+    expect_whole(uses);
+    const bool has_file = std::filesystem::exists(path_of(""));
+    EXPECT_TRUE(!has_file || notes_.number("PRAGMA user_version") == 2) << uses;
+    ASSERT_TRUE(move_all());
+    expect_whole(uses);
+    EXPECT_EQ(has_table(notes_, "attachment_parts"), false);
+    EXPECT_LT(notes_.number("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size").value(), kPart);
+  }
+  EXPECT_GT(uses, 10);
+  EXPECT_EQ(accepted(send(unfinished, 2, scan_ + "more")).at("parts_stored"), 2);
+}
+
+TEST_F(Attachments, OfRelease050CanBeContinuedAndErasedBeforeTheyAreMoved) {
+  const std::string abandoned = upload("abandoned");
+  advance_ms(kUnusedAttachmentMs - 1);
+  const std::string id = text_at(accepted(begin(scan_)), "id");
+  accepted(send(id, 1, scan_));
+  put_into_notes();
+  EXPECT_EQ(accepted(send(id, 2, scan_)).at("parts_stored"), 2);
+  EXPECT_EQ(attachments_in_notes(notes_), std::set{abandoned});
+  advance_ms(1);
+  accepted(begin("next"));
+  EXPECT_TRUE(attachments_in_notes(notes_).value().empty());
+  EXPECT_EQ(read_file(path_of(id)), scan_);
+}
+
+TEST_F(Attachments, AreNotReplacedByDamagedPartsInRestoredNotes) {
+  const std::string id = upload(scan_);
+  accepted(submit(enclosing({id})));
+  put_into_notes();
+  ASSERT_TRUE(AttachmentFiles(folder_.path()).replace(id, scan_));
+  ASSERT_TRUE(notes_.execute("UPDATE attachment_parts SET data = 'AAAA' WHERE part = 2"));
+  EXPECT_TRUE(move_all());
+  EXPECT_EQ(read_file(path_of(id)), scan_);
 }
 
 TEST_F(Attachments, BelongToTheRevisionThatTheOfficerSigned) {

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "node/office/activity/activity.h"
+#include "node/office/applications/attachment_files.h"
 #include "node/office/erasure/mentions.h"
 #include "node/office/erasure/personal_data.h"
 #include "node/office/erasure/purge.h"
@@ -31,8 +32,8 @@ class Erasures : public OfficeFixture {
     return found;
   }
   bool is_in_files(const std::string& text) {
-    for (const auto& entry : std::filesystem::directory_iterator(folder_.path()))
-      if (read_file(entry.path()).value().contains(text)) return true;
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(folder_.path()))
+      if (entry.is_regular_file() && read_file(entry.path()).value().contains(text)) return true;
     return false;
   }
   std::string erase(const char* kind, const std::string& subject, const User& user = kAdministrator) {
@@ -44,7 +45,7 @@ class Erasures : public OfficeFixture {
   /// Tries to finish the erasures, and returns the state of the newest.
   std::string purge() {
     Session session = session_of(store_, {});
-    const auto done = finish_erasures(session, {folder_.path(), [this](const auto&, TimeMs) { return has_mail_; }});
+    const auto done = finish_erasures(session, [this](const auto&, TimeMs) { return has_mail_; });
     if (!done) EXPECT_EQ(done.error().reason, Reason::STORE_IO) << done.error().message.text();
     const auto erasures = list_erasures(store_).value();
     return erasures.empty() ? "none" : erasures.front().state;
@@ -121,6 +122,7 @@ TEST_F(Erasures, RemoveEveryPersonalColumnFromTheFiles) {
   for (const TableDeclaration& declared : declared_tables())
     if (!declared.kind.empty() || declared.table == "person_keys" || declared.table == "invited_people")
       planted.merge(plant_row(declared));
+  AttachmentFiles(folder_.path()).replace("1", *planted.insert("the bytes of an invoice").first).value();
   store_.execute("UPDATE reservations SET reserved_ms = ?", {now_.value}).value();
   store_.execute("UPDATE attachments SET created_ms = ?", {now_.value}).value();
   store_.execute("UPDATE invitations SET id = 2").value();
@@ -152,7 +154,6 @@ TEST_F(Erasures, AreNotCompleteWhileAReaderACopyOrMailHasTheText) {
   note("BW-0000001", "Called Sample Gems NV today");
   const auto copy = folder_.path() / "notes.sqlite.replaced-1";
   notes_.execute("VACUUM INTO ?", {copy.native()}).value();
-  notes_.execute("PRAGMA busy_timeout = 0").value();
   EXPECT_EQ(erase("company", kKeyless), "ok");
   EXPECT_EQ(notices_.back().company.email, "gems@example.org");
   {
@@ -252,6 +253,32 @@ TEST_F(Erasures, ShowEarlierNamesToTheSecondAdministratorAndLogWhatTheyMask) {
   EXPECT_EQ(
       texts(store_, "SELECT new_values FROM activity WHERE action = 'erasure.person'"),
       std::set<std::string>{R"({"masked_texts":3,"masked_certificates":"BW-0000001","masked_applications":"1"})"});
+}
+
+TEST_F(Erasures, OfARecentSignerNeedASecondPerson) {
+  const std::string key = key_of("BW-AUTHORITY");
+  accepted(post(kAdministrator, "people", {{"public_key", key}, {"name", "Officer A"}}));
+  revoke(test::office_key("BW"));
+  EXPECT_EQ(review("person", "1").at("needs_other_administrator"), false);
+  recent_signatures_ = 4;
+  EXPECT_EQ(erase("person", "1", second_administrator_), "WRONG_STATE subject") << "nobody is known to have removed it";
+  log_activity(store_, kAdministrator, now_, {.action = "key.revoke", .subject = key}).value();
+  EXPECT_EQ(review("person", "1").at("recent_signatures"), 4);
+  EXPECT_EQ(review("person", "1").at("needs_other_administrator"), true);
+  EXPECT_EQ(erase("person", "1"), "WRONG_STATE subject");
+  back_up();
+  EXPECT_EQ(erase("person", "1", second_administrator_), "ok");
+  restore();
+  EXPECT_EQ(erase("person", "1", {User::Role::kOfficer, "BW", "", true}), "ok");
+}
+
+TEST_F(Erasures, ByRetentionIgnoreAClockThatIsAhead) {
+  apply("Sample Cutters Ltd");
+  reject(1);
+  clock_ahead_ms_ = 3'650 * kDayMs;
+  EXPECT_EQ(retain(3), "none");
+  advance_ms(clock_ahead_ms_);
+  EXPECT_EQ(retain(3), "complete");
 }
 
 TEST_F(Erasures, ByRetentionDoNotRewriteTheFilesEveryDay) {

@@ -149,6 +149,15 @@ TEST_F(Invitations, UnknownExpiredCancelledAndUsedLinksHaveDistinctResults) {
   EXPECT_EQ(cancel(99), "NOT_FOUND cancel");
 }
 
+TEST_F(Invitations, AreRefusedButNotEndedByAClockThatIsAhead) {
+  const std::string token = invited();
+  clock_ahead_ms_ = kInvitationLifetimeMs;
+  EXPECT_EQ(submit(token, key_), "TOO_LATE token");
+  EXPECT_EQ(list(kOfficer, "invitations").at(0).at("state"), "expired");
+  clock_ahead_ms_ = 0;
+  EXPECT_EQ(submit(token, key_), "ok");
+}
+
 TEST_F(Invitations, AcceptOnlyOneOfSeveralConcurrentKeys) {
   const std::string token = invited();
   std::vector<json::object> bodies;

@@ -52,8 +52,13 @@ OfficeFixture::OfficeFixture() {
 }
 
 Session OfficeFixture::session_of(Store& store, const User& user) {
-  Session session{store, world_.state(), "BW", now_, user, std::string(test::world_chain_id().view())};
+  Session session{store, world_.state(),
+                  "BW",  TimeMs{now_.value + clock_ahead_ms_},
+                  user,  std::string(test::world_chain_id().view())};
   session.position.block_time = world_.now();
+  session.deletion_time = now_;
+  session.data_dir = folder_.path();
+  session.count_signatures = [this](const auto& /*keys*/, TimeMs /*since*/) { return recent_signatures_; };
   session.is_ledger_current = is_ledger_current_;
   session.use_notes = [this](bool /*is_write*/, const auto& work) { return work(notes_); };
   session.visit_new_records = [this](std::string_view prefix, const auto& visit) -> Result<void> {
@@ -119,6 +124,7 @@ void OfficeFixture::back_up() {
 
 void OfficeFixture::restore() {
   std::filesystem::copy_file(folder_.path() / "backup", folder_.path() / "restored");
+  store_ = Store::open(folder_.path() / "backup").value();  // The old file's write-ahead log goes with its connection.
   std::filesystem::rename(folder_.path() / "restored", file());
   store_ = Store::open(file()).value();
 }

@@ -67,6 +67,8 @@ class OfficeFixture : public testing::Test {
   Store notes_ = Store::create(folder_.path() / kNotesFileName, StoreKind::kNotes).value();
   test::World world_ = test::new_world();
   TimeMs now_ = parse_time("2027-01-04T09:00:00Z").value();
+  std::int64_t clock_ahead_ms_ = 0;  ///< how far the machine's clock is ahead of the network's time, `now_`
+  std::int64_t recent_signatures_ = 0;
   bool is_ledger_current_ = true;
   std::vector<Notice> notices_;
   SendNotice send_notice_ = [this](const Notice& notice) {

@@ -3,8 +3,12 @@
 
 #include <gmock/gmock.h>
 
+#include <atomic>
+#include <cerrno>
+#include <chrono>
 #include <fstream>
 #include <sstream>
+#include <thread>
 
 #include "node/office/gaps.h"
 #include "node/office/invitations.h"
@@ -65,6 +69,39 @@ TEST_F(OfficeStore, IsReadWhileAnotherProgramHasTheWriteLock) {
   for (const char* resource : {"companies", "invitations"}) EXPECT_EQ(list(kOfficer, resource).size(), 1U);
 }
 
+TEST_F(OfficeStore, IsChangedWhileAnotherProgramReads) {
+  Store reader = Store::open(file()).value();
+  reader.execute("BEGIN").value();
+  reader.execute("SELECT * FROM companies").value();
+  save_sample_company("BW-TRADER-01");
+  EXPECT_TRUE(store_.check_write_lock());
+  reader.execute("ROLLBACK").value();
+  reader.execute("BEGIN IMMEDIATE").value();
+  store_.execute("PRAGMA busy_timeout = 0").value();
+  EXPECT_EQ(store_.check_write_lock().error().system_code, EBUSY);
+}
+
+// SQLite releases its write lock before the checkpoint that follows a commit, so its own lock is not enough. Files of
+// one kind share no lock of SQLite at all, which makes the turn visible.
+TEST_F(OfficeStore, WritersTakeTurnsAlsoIfTheyBeganAsReaders) {
+  Store other = Store::create(folder_.path() / "other.sqlite").value();
+  std::atomic<bool> has_written = false;
+  std::jthread writer;
+  const auto write = [&]() -> Result<void> {
+    TRY(other.execute("INSERT INTO settled_parties VALUES ('BW-0000001')"));
+    has_written = true;
+    return {};
+  };
+  ASSERT_TRUE(store_.transact([&] {
+    writer = std::jthread([&] { EXPECT_TRUE(other.read(write)); });
+    std::this_thread::sleep_for(std::chrono::milliseconds(200));
+    EXPECT_FALSE(has_written);
+    return Result<void>();
+  }));
+  writer.join();
+  EXPECT_TRUE(has_written);
+}
+
 TEST_F(OfficeStore, SkipsTheIdsThatAnotherCopyMayHaveAssigned) {
   save_sample_company("BW-TRADER-01");
   const auto next_id = [this] {
@@ -112,6 +149,7 @@ TEST_F(OfficeStore, RefusesANewerFormat) {
 
 TEST_F(OfficeStore, ReportsAndKeepsADamagedFile) {
   constexpr std::size_t kPageBytes = 4'096;
+  store_.execute("PRAGMA wal_checkpoint").value();
   const std::string intact = bytes_in(file());
   const std::string garbage(kPageBytes, 'x');
   const fs::path copy = folder_.path() / "copy.sqlite";

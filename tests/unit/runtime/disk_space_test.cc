@@ -15,8 +15,8 @@ using ::testing::IsEmpty;
 constexpr std::uint64_t kGibibyte = 1024UL * 1024 * 1024;
 constexpr TimeMs kBegan{1'767'225'600'000};
 
-std::string after_days(std::int64_t days, std::optional<std::uint64_t> free, std::uint64_t used) {
-  return disk_warning(free, used, kBegan, TimeMs{kBegan.value + days * kDayMs});
+std::string after_days(std::int64_t days, std::uint64_t free, std::uint64_t used) {
+  return disk_warning(DiskSpace{free, kDiskReserveBytesMin}, used, kBegan, TimeMs{kBegan.value + days * kDayMs});
 }
 
 TEST(DiskSpace, ProjectsDaysLeftFromTheGrowthRate) {
@@ -37,7 +37,19 @@ TEST(DiskSpace, WarnsOfLowSpaceEvenWithSlowGrowth) {
 
 TEST(DiskSpace, DistinguishesAFullDiskFromAnUnknownOne) {
   EXPECT_THAT(after_days(1, 0, 0), HasSubstr("0 MiB free"));
-  EXPECT_THAT(after_days(1, free_bytes("/no/such/folder"), 0), IsEmpty());
+  EXPECT_THAT(disk_warning(std::nullopt, 0, kBegan, kBegan), IsEmpty());
+}
+
+TEST(DiskSpace, WarnsBeforeTheReserveOfALargeDiskRefusesAnUpload) {
+  constexpr std::uint64_t kUploadBytes = 20UL * 1024 * 1024;
+  EXPECT_THAT(disk_warning(DiskSpace{2 * kGibibyte + kUploadBytes, 2 * kGibibyte}, 0, kBegan, kBegan),
+              HasSubstr("2048 MiB for the ledger"));
+}
+
+TEST(DiskSpace, ReservesTwoPercentWithinItsLimits) {
+  EXPECT_EQ(disk_reserve_bytes(kGibibyte), kGibibyte / 4);
+  EXPECT_EQ(disk_reserve_bytes(50 * kGibibyte), kGibibyte);
+  EXPECT_EQ(disk_reserve_bytes(4'000 * kGibibyte), 2 * kGibibyte);
 }
 
 }  // namespace

@@ -106,6 +106,7 @@ class MailNews : public testing::Test {
                     .participant_name = [] { return "Sample"; },
                     .log_size = [this] { return LogSize{final_size_.load()}; },
                     .block_time = [this](Height) { return TimeMs{wall_now_ms().value - block_age_ms_}; },
+                    .last_block_time = wall_now_ms,
                     .certificate = certificates(),
                     .key_status = key_statuses(participant),
                     .concerns = [](const std::string&, const std::string&) { return facts::Concerns(); },

@@ -170,6 +170,13 @@ TEST_F(MailFilesTest, OutboxRetriesWithGrowingDelaysAndThenGivesUp) {
   EXPECT_EQ(std::filesystem::status(file_).permissions(), std::filesystem::perms{0600});
 }
 
+TEST_F(MailFilesTest, OutboxRetriesWhatAClockThatWasAheadHasPostponed) {
+  Outbox outbox = Outbox::open(file_, {}).value();
+  ASSERT_TRUE(outbox.add({"a@example.org", "text"}, {}));
+  ASSERT_TRUE(outbox.postpone(outbox.next_due({}).value().value(), false, TimeMs{kMailLifetimeMs}));
+  EXPECT_TRUE(outbox.next_due({}).value());
+}
+
 TEST_F(MailFilesTest, OutboxIsBounded) {
   Outbox outbox = Outbox::open(file_, {}).value();
   ASSERT_TRUE(outbox.transact([&]() -> Result<void> {
@@ -251,26 +258,28 @@ class MailerTest : public MailFilesTest {
   }
   void restart_without_network() {
     mailer_.reset();
-    mailer_ = std::make_unique<Mailer>(MailerParts{.settings = {program_, "kp@example.org", ""},
-                                                   .participant = "BW",
-                                                   .public_address = "https://kp.example.org",
-                                                   .outbox_file = file_,
-                                                   .tables_file = {},
-                                                   .use_office = [this](const auto& read) -> Result<void> {
-                                                     TRY_ASSIGN(auto store, office::Store::open(office_file_));
-                                                     return read(store);
-                                                   },
-                                                   .participant_name = [] { return "Botswana"; },
-                                                   .log_size = [] { return LogSize{}; },
-                                                   .block_time = {},
-                                                   .certificate = {},
-                                                   .key_status = {},
-                                                   .concerns = {},
-                                                   .is_current_node =
-                                                       [this] {
-                                                         ++rounds_;
-                                                         return is_current_.load();
-                                                       }});
+    mailer_ = std::make_unique<Mailer>(
+        MailerParts{.settings = {program_, "kp@example.org", ""},
+                    .participant = "BW",
+                    .public_address = "https://kp.example.org",
+                    .outbox_file = file_,
+                    .tables_file = {},
+                    .use_office = [this](const auto& read) -> Result<void> {
+                      TRY_ASSIGN(auto store, office::Store::open(office_file_));
+                      return read(store);
+                    },
+                    .participant_name = [] { return "Botswana"; },
+                    .log_size = [] { return LogSize{}; },
+                    .block_time = {},
+                    .last_block_time = [this] { return TimeMs{wall_now_ms().value - clock_ahead_ms_}; },
+                    .certificate = {},
+                    .key_status = {},
+                    .concerns = {},
+                    .is_current_node =
+                        [this] {
+                          ++rounds_;
+                          return is_current_.load();
+                        }});
   }
   /// Notifies the company whose pseudonym and mailbox are both `name`.
   bool send(const std::string& name, office::Notice::Kind kind = office::Notice::Kind::kApplicationRejected) {
@@ -297,6 +306,7 @@ class MailerTest : public MailFilesTest {
   }
 
   const std::filesystem::path office_file_ = file_.parent_path() / "office.sqlite";
+  std::atomic<std::int64_t> clock_ahead_ms_{};  // of the last block
   std::atomic<int> rounds_;
   std::atomic<bool> is_current_{true};
   std::unique_ptr<Mailer> mailer_;
@@ -355,6 +365,15 @@ TEST_F(MailerTest, ReportsMailThatItGaveUpForADay) {
   mailer_.reset();
   const TimeMs tomorrow{wall_now_ms().value + kLossMemoryMs};
   EXPECT_FALSE(Outbox::open(file_, {}).value().update_state(tomorrow).value().has_dropped);
+}
+
+TEST_F(MailerTest, GivesNothingUpWhileItsClockIsAhead) {
+  clock_ahead_ms_ = 2 * kMailLifetimeMs;
+  const TimeMs written{wall_now_ms().value - clock_ahead_ms_};
+  ASSERT_TRUE(Outbox::open(file_, {}).value().add({"a@example.org", "text"}, written));
+  restart();
+  ASSERT_TRUE(eventually([&] { return mailer_->counts().sent + mailer_->counts().dropped > 0; }));
+  EXPECT_EQ(mailer_->counts().dropped, 0U);
 }
 
 TEST_F(MailerTest, ReportsALostOrDamagedOutboxOnlyIfMailWasWaiting) {

@@ -62,6 +62,10 @@ export const privacyTexts = {
       'A key is still valid, and must be revoked first. Remove an officer under People, or ask an officer to revoke a company’s keys.',
   erasure_needs_other:
       'Other records mention a name or address that you entered, so you cannot erase it yourself. Ask another administrator or the holder of the root key.',
+  erasure_needs_second:
+      'One administrator alone cannot erase a person who has signed in the last three years. Ask the holder of the root key. If you removed this person, another administrator can do it too.',
+  erasure_signatures:
+      'Signatures by this person in the last three years: {number}. They stay valid, but will no longer show the name.',
   erasure_open_discrepancies: 'An officer must first respond to the company’s discrepancies in these shipments:',
   erasure_open_applications: 'An officer must first decide these applications:',
   erasure_three_years:
