@@ -34,11 +34,12 @@ def identity_of(node):
     return bytes.fromhex(status["chain_id"]), status["participant"].encode()
 
 
-def office_request(node, key_file, path, body=None):
+def office_request(node, key_file, path, body=None, clock=time.time):
+    """`clock` returns the node's time in seconds, which a test may have shifted."""
     with open(key_file, encoding="utf-8") as file:
         key = Ed25519PrivateKey.from_private_bytes(base64.b64decode(file.read().split()[1]))
     chain_id, party = identity_of(node)
-    token = byte_fields(chain_id, party, party) + varint(4 * 8) + varint(int(time.time() + 60) * 1000)
+    token = byte_fields(chain_id, party, party) + varint(4 * 8) + varint(int(clock() + 60) * 1000)
     public_key = key.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
     signed = byte_fields(token, public_key, key.sign(b"kimberlite/v1/read-pass\n" + token))
     headers = {"Authorization": "bearer " + base64.b64encode(signed).decode()}
