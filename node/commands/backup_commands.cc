@@ -138,6 +138,8 @@ Result<void> run_backup(const std::string& file, const BackupArguments& argument
   for (const std::filesystem::path& old : made.deleted) std::cout << "Deleted " << printable(old.string()) << ".\n";
   TRY(check_complete(made.backup));
   const std::string folder = printable(arguments.keep > 0 ? made.backup.folder().string() : arguments.folder);
+  if (arguments.is_quick && arguments.keep > 0 && made.backup.manifest().has_attachment_files)
+    std::cout << "Attachments that earlier backups had were not read again. The next full backup checks them.\n";
   if (made.backup.is_encrypted())
     std::cout << "Wrote " << folder
               << ". Its contents were verified, and then encrypted. Only `kimberlited verify-backup --identity` shows "

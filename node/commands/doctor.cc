@@ -217,9 +217,16 @@ void examine_ports(const runtime::Configuration& configuration, bool running, Re
   const bool may_be_taken =
       running || runtime::is_downloading_snapshot(configuration) || runtime::has_open_store(configuration);
   bool are_all_usable = true;
+  std::set<std::string> addresses;
   for (const auto& [setting, address] :
        {std::pair("listen.peer", configuration.listen_peer), std::pair("listen.grpc", configuration.listen_grpc),
         std::pair("listen.http", configuration.listen_http)}) {
+    if (!addresses.insert(address).second) {
+      are_all_usable = false;
+      report.problem("ports", absl::StrCat("two settings under [listen] have the address ", address, ". Give ", setting,
+                                           " its own port."));
+      continue;
+    }
     const std::error_code error = try_binding(address);
     if (!error || (may_be_taken && error == std::errc::address_in_use)) continue;
     are_all_usable = false;

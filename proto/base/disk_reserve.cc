@@ -57,8 +57,7 @@ Result<void> check_disk_reserve(const std::filesystem::path& path, std::uint64_t
   const std::uint64_t kept_bytes = std::max(space->reserve_bytes, free_bytes_min);
   if (space->free_bytes >= kept_bytes + bytes) return {};
   Error error(Reason::NO_SPACE, path.string(),
-              "the disk is too full, because " + std::to_string(kept_bytes / kMebibyteBytes) +
-                  " MiB must stay free for the ledger",
+              "the disk is too full to leave " + std::to_string(kept_bytes / kMebibyteBytes) + " MiB for the ledger",
               "Free some disk space, or enlarge the disk.");
   error.system_code = ENOSPC;
   return std::unexpected(std::move(error));

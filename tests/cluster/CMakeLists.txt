@@ -102,7 +102,7 @@ foreach(file IN LISTS browser_tests)
   set_tests_properties(${name} PROPERTIES LABELS cluster)
 endforeach()
 # A high COST makes ctest start the longest tests first, so that both cores are busy until the end.
-set_tests_properties(agreement browser.concerns browser.verdict monitor PROPERTIES COST 900)
+set_tests_properties(agreement browser.concerns browser.verdict monitor years PROPERTIES COST 900)
 
 # Not registered with ctest, because it needs the previous release, which CI builds from the git history.
 add_executable(upgrade_tests upgrade/upgrade_test.cc)

@@ -49,7 +49,10 @@ bool BackupWriter::share_attachment(const office::Attachment& attachment, bool v
   const auto earlier =
       std::ranges::find_if(earlier_, [&](const Backup& backup) { return backup.stored_digest(file).has_value(); });
   const auto digest = Digest::from_hex(attachment.sha256);
-  if (earlier == earlier_.end() || !digest || !share(file, *earlier, verifies)) return false;
+  if (earlier == earlier_.end() || !digest) return false;
+  std::error_code missing;
+  const bool is_cut_short = std::cmp_less(std::filesystem::file_size(earlier->path_of(file), missing), attachment.size);
+  if (!share(file, *earlier, verifies || missing || is_cut_short)) return false;
   attachments_[file] = *digest;
   return true;
 }

@@ -27,7 +27,7 @@ class BackupWriter {
   /// backup has the same content and its copy still has the right digest.
   Result<void> add(const std::filesystem::path& file, std::string_view content);
   /// Links to an earlier backup's copy of an attachment, and returns false if there is none. Reads the copy only if
-  /// `verifies` is set.
+  /// `verifies` is set, or if it is too short.
   bool share_attachment(const office::Attachment& attachment, bool verifies);
   /// REQUIRES: attachment.has_content(content).
   Result<void> add_attachment(const office::Attachment& attachment, std::string_view content);

@@ -54,8 +54,9 @@ Explanation documents_problem(const Configuration& configuration, const Document
   if (lost.empty()) return {};
   return {absl::StrCat("the node has no intact file for ", lost.size(), " of your documents, such as ",
                        configuration.participant, "-", *lost.begin()),
-          "Restart the node, which then fetches such files from its peers. If no peer has a file, repeat `kimberlite "
-          "document add` with the original or a backup's copy, or withdraw the document."};
+          "The node fetches such files from its peers, unless its disk has less free space than "
+          "documents.free_megabytes_min. If it is not already doing so, restart it. If no peer has a file, repeat "
+          "`kimberlite document add` with the original or a backup's copy, or withdraw the document."};
 }
 
 }  // namespace kimberlite::runtime::backup

@@ -368,12 +368,14 @@ void Execution::evict_oldest_leaf(const Digest& needed) {
 
 Execution::DryRunResult Execution::dry_run(const OpenedEnvelope& envelope, TimeMs now) const {
   const Digest tip = newest();
-  const TimeMs time = std::max(now, TimeMs{time_of(tip).value + 1});
-  auto on_tip = ledger::apply_envelope(*state_of(tip), {time, voters_on_child_of(tip).epoch}, envelope);
+  const auto time_after = [&](const Digest& parent) { return std::max(now, TimeMs{time_of(parent).value + 1}); };
+  auto on_tip = ledger::apply_envelope(*state_of(tip), {time_after(tip), voters_on_child_of(tip).epoch}, envelope);
   if (on_tip) return {std::nullopt, on_tip->work_bytes};
   std::uint64_t work_bytes = on_tip.error().work_bytes;
   if (tip == final_state().tip().block) return {std::move(on_tip.error()), work_bytes};
-  auto on_final = ledger::apply_envelope(*final_, {time, final_voters_.epoch}, envelope);
+  // The newest block may never become final, for example because a wrong clock has dated it years ahead.
+  auto on_final =
+      ledger::apply_envelope(*final_, {time_after(final_state().tip().block), final_voters_.epoch}, envelope);
   if (on_final) return {std::nullopt, work_bytes + on_final->work_bytes};
   work_bytes += on_final.error().work_bytes;
   return {std::move(on_final.error()), work_bytes};

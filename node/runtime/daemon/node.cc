@@ -49,8 +49,8 @@ namespace {
 
 constexpr std::int64_t kDeltaDefaultMs = 1'000;
 constexpr std::int64_t kHeartbeatDefaultMs = 600'000;
-/// The disk is checked once per this many readiness checks, which is once a minute.
-constexpr std::uint64_t kHostCheckEveryTicks = 60'000 / kReadinessEveryMs;
+/// The disk is checked once per this many readiness checks, which is every ten seconds.
+constexpr std::uint64_t kHostCheckEveryTicks = 10'000 / kReadinessEveryMs;
 
 // The queues for client calls. Lookups share a queue with submissions, so a lookup never overtakes its submission.
 constexpr std::size_t kEnvelopeLane = 0;

@@ -133,18 +133,12 @@ Result<std::string> check_next_vote(const Configuration& configuration, const Id
          "start. If the key is new, register it with `kimberlite node register`, and let the node catch up.";
 }
 
-Result<std::shared_ptr<const storage::Snapshot>> read_final_state(const std::filesystem::path& directory,
-                                                                  const Digest& chain_id) {
-  if (!storage::is_in_use(directory)) return storage::open_read_only(directory, chain_id);
-  TRY_ASSIGN(auto state, storage::open_while_running(directory, chain_id));
-  return std::move(state.snapshot);
-}
-
 StoreChecks check_store_once(const Configuration& configuration, const Identity& identity, TimeMs now) {
   const auto check_key = [&](const ValidatorSet& validators) {
     return check_owner(validators, identity.key.public_key(), configuration.participant);
   };
-  const auto state = read_final_state(configuration.data_dir / "store", identity.genesis.chain_id);
+  // Unlike open_while_running(), this notices a missing file.
+  const auto state = storage::open_read_only(configuration.data_dir / "store", identity.genesis.chain_id);
   if (!state) return {std::unexpected(state.error()), check_key(identity.genesis.validators)};
   if (!*state) return {std::optional<Height>(), check_key(identity.genesis.validators)};
   StoreChecks checks{std::optional((*state)->tip().height), check_key(ledger::voting_set(**state).validators)};

@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <utility>
 
+#include "node/office/applications/attachments_in_notes.h"
 #include "proto/base/encoding.h"
 #include "proto/confidential/keyring.h"
 #include "storage/read_only_store.h"
@@ -77,13 +78,43 @@ Finding inspect_attachments(Places places, const Suspects& suspects) {
   const auto count = lost ? count_attached_files(places) : std::unexpected(lost.error());
   if (!count) return {kAttachmentsPart, {}, "the attachments cannot be checked: " + count.error().to_string()};
   if (lost->empty()) return {kAttachmentsPart, {}, "", {{std::string(kAttachmentsPart), *count}}};
-  return {kAttachmentsPart,
-          {},
-          absl::StrCat("the node has no intact copy of ", lost->size(),
-                       " of the attached files, such as one of application ", lost->begin()->second,
-                       ": stop the node and run `kimberlited restore BACKUP --only attachments`, have the applicants "
-                       "upload them again, or ",
-                       how_to_accept(kAttachmentsPart))};
+  return {kAttachmentsPart, {}, attachments_problem(*lost)};
+}
+
+std::string attachments_problem(const office::LostAttachments& lost) {
+  if (lost.empty()) return {};
+  return absl::StrCat("the node has no intact copy of ", lost.size(),
+                      " of the attached files, such as one of application ", lost.begin()->second,
+                      ": stop the node and run `kimberlited restore BACKUP --only attachments`, have the applicants "
+                      "upload them again, or ",
+                      how_to_accept(kAttachmentsPart));
+}
+
+Result<office::LostAttachments> missing_attachments(const Places& places) {
+  TRY_ASSIGN(auto notes, open_recorded(places, office::StoreKind::kNotes));
+  std::set<std::string> unmoved;
+  TRY(notes.read([&]() -> Result<void> {
+    TRY_ASSIGN(unmoved, office::attachments_in_notes(notes));
+    return {};
+  }));
+  TRY_ASSIGN(auto records, open_recorded(places, office::StoreKind::kOffice));
+  TRY_ASSIGN(const auto listed, office::listed_attachments(records));
+  const office::AttachmentFiles files(places.data_dir);
+  std::set<std::string> suspects;
+  for (const office::Attachment& file : listed)
+    if (!unmoved.contains(file.id) && !files.has(file)) suspects.insert(file.id);
+  return lost_attachments(places, suspects);
+}
+
+Result<void> forget_repaired_attachments(const Places& places) {
+  std::set<std::string> accepted = read_accepted_attachments(places.data_dir);
+  if (accepted.empty()) return {};
+  TRY_ASSIGN(auto records, open_recorded(places, office::StoreKind::kOffice));
+  const auto repaired = std::erase_if(accepted, [&](const std::string& id) {
+    const auto file = office::find_listed_attachment(records, id).value_or(std::nullopt);
+    return file && office::AttachmentFiles(places.data_dir).read_intact(*file);
+  });
+  return repaired == 0 ? Result<void>() : write_accepted_attachments(places.data_dir, accepted);
 }
 
 Result<office::LostAttachments> lost_attachments(const Places& places, const Suspects& suspects) {

@@ -80,6 +80,13 @@ Result<void> record_missing_stores(const std::filesystem::path& data_dir);
 
 /// Returns the missing and damaged attachments, except those whose loss has been accepted. Fails like open_recorded().
 Result<office::LostAttachments> lost_attachments(const Places& places, const Suspects& suspects = std::nullopt);
+/// Like lost_attachments(), but reads no file that has the right size, so the node can afford it after every change.
+Result<office::LostAttachments> missing_attachments(const Places& places);
+/// Returns the operator's warning for the result of those functions, or an empty string if nothing is lost.
+std::string attachments_problem(const office::LostAttachments& lost);
+/// Ends the accepted loss of each attachment that is intact again, so that a new loss is reported. Fails like
+/// open_recorded().
+Result<void> forget_repaired_attachments(const Places& places);
 
 /// Returns nullopt if the node has never rejected an event.
 std::optional<Finding> inspect_refusals(const Places& places);

@@ -229,7 +229,8 @@ void Keeper::look() {
   record_readiness();
   look_for_emptied_folder();
   look_at_refusals();
-  std::vector<std::string> warnings{refusals_problem_, look_at_viewing_keys()};
+  look_at_attachments();
+  std::vector<std::string> warnings{refusals_problem_, attachments_problem_, look_at_viewing_keys()};
   std::erase(warnings, "");
   for (const std::filesystem::path& file : parts_.startup_files)
     if (!is_file_present(file))
@@ -304,6 +305,17 @@ void Keeper::look_at_refusals() {
   refusals_problem_ = finding ? finding->problem : "";
   const bool is_new = finding && !read_database_record(places().data_dir, kRefusalsPart);
   if (is_new && !write_database_record(places().data_dir, kRefusalsPart, {})) refusals_reread_ = {};
+}
+
+// Adding or removing a file changes the folder. A store that cannot be read has its own warning.
+void Keeper::look_at_attachments() {
+  const bool has_changed = attachments_reread_.is_due(office::AttachmentFiles(places().data_dir).folder());
+  // A loss also ends if its application is erased.
+  if (!has_changed && attachments_problem_.empty()) return;
+  if (has_changed) static_cast<void>(forget_repaired_attachments(places()));
+  const auto missing = missing_attachments(places());
+  if (!missing) attachments_reread_ = {};
+  attachments_problem_ = missing ? attachments_problem(*missing) : "";
 }
 
 std::string Keeper::look_at_viewing_keys() const {

@@ -111,6 +111,7 @@ class Keeper {
   void look_at_store(office::StoreKind kind);
   void look_for_emptied_folder();
   void look_at_refusals();
+  void look_at_attachments();
   std::string look_at_viewing_keys() const;
   void follow_ledger();
   [[nodiscard]] bool may_run(const Job& job) const;
@@ -126,8 +127,10 @@ class Keeper {
   std::atomic<bool> is_key_refused_{};
   std::atomic<bool> has_voted_{};
   std::atomic<bool> began_empty_{};
-  Reread refusals_reread_;  // like the next two members, only for the keeper's thread
+  Reread refusals_reread_;  // like the next four members, only for the keeper's thread
   std::string refusals_problem_;
+  Reread attachments_reread_;
+  std::string attachments_problem_;
   std::int32_t retention_day_{};  // the last day on which the retention period was applied
   Job erasures_{"erasure_delayed", "erased or expired data is still in the node's files"};
   Job attachments_{"attachments_not_moved", "attachments of the previous release are still in the notes file"};

@@ -94,6 +94,19 @@ TEST(Doctor, FindsWhatWouldKeepARunningNodeFromVotingAfterItsNextStart) {
     EXPECT_THAT(report, HasSubstr(std::string("ok    ") + subject));
 }
 
+TEST(Doctor, FindsAMissingFileOfARunningNodesStore) {
+  ReadyNetwork network(kOneNode);
+  commit(network, "BW", 1);
+  network.signal("BW", SIGTERM);
+  network.start("BW");
+  ASSERT_TRUE(network.wait_ready("BW", kWaitTimeoutMs));
+  int removed = 0;
+  for (const auto& entry : fs::directory_iterator(network.node_folder("BW") / "data" / "store"))
+    if (entry.path().extension() == ".sst") removed += fs::remove(entry.path()) ? 1 : 0;
+  ASSERT_GT(removed, 0);
+  EXPECT_THAT(doctor_report(network), HasSubstr("MEND  store"));
+}
+
 TEST(Doctor, FindsAPortThatAnotherProgramHasTaken) {
   DaemonNetwork network(kOneNode);
   EXPECT_THAT(doctor_report(network), HasSubstr("ok    ports        the addresses under [listen] are free"));
@@ -104,6 +117,9 @@ TEST(Doctor, FindsAPortThatAnotherProgramHasTaken) {
   const boost::asio::ip::tcp::acceptor program(
       context, {boost::asio::ip::address_v4::loopback(), static_cast<std::uint16_t>(std::stoi(port[1]))});
   EXPECT_THAT(doctor_report(network), testing::ContainsRegex("MEND +ports [^\n]*listen.grpc"));
+  write(network.configuration("BW"),
+        std::regex_replace(configuration, std::regex("\nhttp = .*"), "\nhttp = \"127.0.0.1:" + port[1].str() + "\""));
+  EXPECT_THAT(doctor_report(network), HasSubstr("Give listen.http its own port"));
 }
 
 TEST(Doctor, NamesAWorkingRemedyForTheStoreOfAnotherNetwork) {

@@ -113,6 +113,7 @@ TEST_F(Invitations, EndWhenTheAddressIsCorrected) {
 
 TEST_F(Invitations, StoreOnlyADigestOfTheToken) {
   const std::string token = invited();
+  store_.execute("PRAGMA wal_checkpoint").value();
   EXPECT_EQ(from_hex(token).value().size(), 32U);
   EXPECT_NE(invited(), token);
   std::ostringstream bytes;

@@ -308,6 +308,16 @@ TEST_F(ExecutionTest, CommittedBlocksLeaveTheTreeAndTheirChildrenStay) {
   EXPECT_EQ(third->header.height.value, 3U);
 }
 
+TEST_F(ExecutionTest, AnUndecidedBlockFromTheFutureExpiresNoEnvelope) {
+  constexpr std::int64_t kTenYearsMs = 3'650 * kDayMs;
+  Execution& execution = *builder_.execution;
+  const auto proposed =
+      test::must(execution.build(execution.newest(), {View{++view_}, TimeMs{wall_now_ms().value + kTenYearsMs}, "BW"},
+                                 {}, true, [](const EnvelopePtr&, const ledger::Refusal&) {}));
+  ASSERT_EQ(execution.newest(), proposed->digest);
+  EXPECT_FALSE(execution.dry_run(*envelope(1), wall_now_ms()).refusal);
+}
+
 TEST_F(ExecutionTest, DetectsDuplicateEnvelopesPerBranch) {
   Execution& execution = *builder_.execution;
   const auto shared = envelope(1);
