@@ -76,9 +76,8 @@ void warn_if_replaced(const backup::Backup& contents) {
   if (!contents.manifest().is_of_replaced_node) return;
   std::cout << "WARNING: REPLACED NODE: this backup was made after the node's key had been replaced, so it lacks all "
                "that a node with the new key has recorded since. It deletes no backup from before that, and does not "
-               "count as "
-               "the node's last backup. Prefer a backup of the current node, and disable the backup timers on a "
-               "machine that is out of service.\n";
+               "count as the node's last backup. Prefer a backup of the current node, and disable the backup timers on "
+               "a machine that is out of service.\n";
 }
 
 void print_contents(const backup::Backup& contents, std::uint64_t log_entries,

@@ -47,10 +47,12 @@ constexpr std::string_view kScratchFolder = "backup-scratch";
 /// Where that copy lies if the data folder's disk is full or read-only.
 constexpr const char* kMemoryFolder = "/dev/shm";
 
-/// Creates a private folder in kMemoryFolder. Returns nullopt if that fails, or if the folder would be on a disk.
-std::optional<std::filesystem::path> make_folder_in_memory() {
+/// Creates a private folder in kMemoryFolder for a file of this size. Returns nullopt if that fails, if the folder
+/// would be on a disk, or if the file would take over half of the room there, because the node needs its memory.
+std::optional<std::filesystem::path> make_folder_in_memory(std::uint64_t bytes) {
   struct statfs status{};
   if (::statfs(kMemoryFolder, &status) != 0 || status.f_type != TMPFS_MAGIC) return std::nullopt;
+  if (bytes > disk_space(kMemoryFolder).value_or(DiskSpace{}).free_bytes / 2) return std::nullopt;
   std::string name = std::string(kMemoryFolder) + "/kimberlite-backup-XXXXXX";
   if (::mkdtemp(name.data()) == nullptr) return std::nullopt;
   return name;
@@ -272,7 +274,7 @@ class Collector {
     std::error_code status;
     const bool is_missing = !std::filesystem::exists(from, status) && !status;
     if (is_missing || std::filesystem::file_size(from, status) == 0) return {};
-    if (const auto memory = is_stranded(from) ? make_folder_in_memory() : std::nullopt) {
+    if (const auto memory = is_stranded(from) ? make_folder_in_memory(bytes_of_database(from)) : std::nullopt) {
       const absl::Cleanup remove_folder = [&memory] { static_cast<void>(remove_scratch(*memory)); };
       TRY(copy_closed_database(files_, from, *memory / from.filename()));
       return add_copy_of(*memory / from.filename(), database);
@@ -306,7 +308,7 @@ class Collector {
     const auto has_room = check_disk_reserve(scratch(), bytes);
     auto copy = has_room ? open_copy(files_, scratch(), copy_to) : std::unexpected(has_room.error());
     if (!copy && (!has_room || copy.error().reason == Reason::STORE_IO))
-      if (const auto memory = make_folder_in_memory()) copy = open_copy(files_, *memory, copy_to);
+      if (const auto memory = make_folder_in_memory(bytes)) copy = open_copy(files_, *memory, copy_to);
     TRY(copy);
     const absl::Cleanup close_copy = [descriptor = *copy] { ::close(descriptor); };
     return writer_.add_encrypted(database, *copy);

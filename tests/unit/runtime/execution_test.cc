@@ -9,6 +9,7 @@
 #include "node/ledger/genesis_state.h"
 #include "node/ledger/transaction.h"
 #include "node/runtime/platform/clock.h"
+#include "proto/base/civil_time.h"
 #include "proto/messages/strict.h"
 #include "tests/unit/runtime/test_network.h"
 #include "tests/world/must.h"
