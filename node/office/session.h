@@ -74,7 +74,7 @@ struct Session {
   /// Like `visit_new_records`, but visits every record with the prefix.
   VisitNewRecords visit_all_records = {};
   std::int64_t retention_years = 0;  ///< how long closed records are kept; 0 keeps them for ever
-  /// The time by which anything is deleted or ended for good because of its age. A wrong clock cannot advance it.
+  /// The time by which anything is permanently deleted or ended because of its age. A wrong clock cannot advance it.
   TimeMs deletion_time = {};
   std::filesystem::path data_dir = {};  ///< the folder with the two stores and the attachments
   /// Returns how many events these keys, in hex, have signed on the ledger since a time of its clock. Fails with

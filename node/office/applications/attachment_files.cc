@@ -84,7 +84,7 @@ Result<std::optional<std::string>> AttachmentFiles::read_part(const Attachment& 
 
 Result<void> AttachmentFiles::append(const Attachment& file, std::string_view bytes) const {
   const std::int64_t offset = count_parts(file) * kAttachmentPartBytes;
-  // Asking for all the rest refuses a file that cannot fit before it has taken any room.
+  // Asking for all the rest refuses a file that cannot fit before it has taken any space.
   auto written = prepare_for(static_cast<std::size_t>(file.size - offset));
   if (written) written = write_durably_at(partial_path(file), offset, bytes);
   if (!written && is_out_of_space(written.error())) static_cast<void>(delete_attachment_file(partial_path(file)));

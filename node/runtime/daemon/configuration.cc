@@ -88,7 +88,7 @@ const std::vector<Setting>& settings() {
        "32 to 1000000. Keep it well below the speed of the node's connection. It does not limit clients."},
       {"documents.free_megabytes_min", "`2048`",
        "Disk space in MiB that documents leave free, if that is more than the "
-       "[reserve](../operations/monitor.md#keep-room-on-the-disk). Below it, the node refuses their uploads and stops "
+       "[reserve](../operations/monitor.md#keep-disk-space-free). Below it, the node refuses their uploads and stops "
        "fetching them."},
       {"documents.refuse", "none",
        "SHA-256 digests of files that this node deletes, and neither keeps nor serves, such as `[\"9f86d0...\"]`. "
