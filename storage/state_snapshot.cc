@@ -206,7 +206,7 @@ Result<std::shared_ptr<const StateSnapshot>> StateSnapshot::take(const fs::path&
   if (error) return fail(Reason::STORE_IO, unfinished.string(), "the folder cannot be removed: " + error.message());
   TRY(make_folder(unfinished));
   ChunkWriter writer(unfinished);
-  // Writing is slow, so another job may take the room meanwhile.
+  // Writing is slow, so another job may take the space meanwhile.
   Result<void> has_room;
   const Pace while_there_is_room = [&](std::uint64_t read_bytes) {
     has_room = check_disk_reserve(folder, read_bytes);

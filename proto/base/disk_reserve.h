@@ -1,4 +1,4 @@
-// The room on a node's disk that only the ledger may use, because the node stops when it cannot write its log. Every
+// The space on a node's disk that only the ledger may use, because the node stops when it cannot write its log. Every
 // job that writes many bytes asks here first. Thread-safe.
 #pragma once
 

@@ -48,7 +48,7 @@ constexpr std::string_view kScratchFolder = "backup-scratch";
 constexpr const char* kMemoryFolder = "/dev/shm";
 
 /// Creates a private folder in kMemoryFolder for a file of this size. Returns nullopt if that fails, if the folder
-/// would be on a disk, or if the file would take over half of the room there, because the node needs its memory.
+/// would be on a disk, or if the file would take over half of the space there, because the node needs its memory.
 std::optional<std::filesystem::path> make_folder_in_memory(std::uint64_t bytes) {
   struct statfs status{};
   if (::statfs(kMemoryFolder, &status) != 0 || status.f_type != TMPFS_MAGIC) return std::nullopt;

@@ -36,7 +36,7 @@ constexpr std::size_t kChangedKeysPerBatch = 65'536;
 constexpr std::chrono::seconds kRetry{10};
 /// A table rebuild commits its progress this often, which bounds the work that a restart loses.
 constexpr std::chrono::seconds kFillCommitInterval{30};
-/// A rebuild that lacked disk space begins again only when it has room for this much more than it had written.
+/// A rebuild that lacked disk space begins again only when this much more is free than it had written.
 constexpr std::uint64_t kRebuildRetryBytes = 16UL * 1024 * 1024;
 /// Rebuilt tables are copied into the write-ahead log of the live file, and from there into that file.
 constexpr std::uint64_t kMergeCopies = 2;
@@ -405,7 +405,7 @@ Result<void> TableWriter::fill(const tables::LedgerTables::Names& names, Height 
   return filling.finish_writing();
 }
 
-// The rows in the write-ahead log of the scratch database need their room a second time, in the database itself.
+// The rows in the write-ahead log of the scratch database need their space a second time, in the database itself.
 Result<void> TableWriter::check_room_for_rebuild(std::uint64_t further_copies) {
   const std::uint64_t logged_bytes = bytes_of_file(filling_file().concat("-wal"));
   const std::uint64_t written_bytes = bytes_of_file(filling_file()) + logged_bytes;

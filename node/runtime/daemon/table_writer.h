@@ -96,7 +96,7 @@ class TableWriter {
   const std::function<Result<void>()> before_new_refusals_;
   std::optional<tables::LedgerTables> tables_;  // writer thread only
   Epoch next_link_{1};             // the first epoch that add_recoveries() has not read; writer thread only
-  std::uint64_t lacking_bytes_{};  // the room that the next rebuild needs after one that lacked it; writer thread only
+  std::uint64_t lacking_bytes_{};  // the space that a failed rebuild needs for its retry; writer thread only
   const std::function<bool()> is_stopping_ = [this] { return stopping_.load(); };
   std::mutex mutex_;
   std::condition_variable changed_;
