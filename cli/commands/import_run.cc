@@ -239,6 +239,7 @@ ImportReport run_import(const Context& context, const ImportArguments& arguments
   options.audience_of = [&](const Signer& signer) {
     return signers_audience(config, context.timeout_ms(), signer, genesis.chain_id);
   };
+  options.name_warnings = compare_consignees(context.options, file, options);
   if (has_confidential_values(genesis)) {
     if (auto added = add_confidential_options(options, context, config, genesis, arguments.check_only); !added)
       return {.stopped_by = added.error()};

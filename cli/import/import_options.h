@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -26,6 +27,7 @@ struct ImportOptions {
   /// Optional. Returns the reader for whom the concerns of an office's lines are assessed. Called once for each party.
   std::function<facts::Audience(const Signer&)> audience_of = {};
   prepare::Lookups lookups = {};
+  std::map<std::uint64_t, prepare::EventWarning> name_warnings = {};  ///< by line, from compare_consignees()
   /// Optional. Returns the reason for the rows that are entered late, or "". It is called for each of them.
   std::function<std::string()> late_cause = {};
   /// Optional. Called for each finished line that the ledger has, or whose printed certificate it has.

@@ -99,7 +99,60 @@ class NameSender {
   std::size_t bytes_ = 0;
 };
 
+using Lines = std::span<const registers::ImportLine* const>;
+
+/// Adds the warnings about as many of the lines as fit into one request, and returns their number.
+Result<std::size_t> compare_some(OfficeClient& office, Lines lines,
+                                 std::map<std::uint64_t, prepare::EventWarning>& warnings) {
+  boost::json::array batch;
+  for (std::size_t bytes = 0;
+       batch.size() < std::min(lines.size(), kFillBatchEntriesMax) && bytes < kFillBatchBytesMax;) {
+    const registers::ImportLine& line = *lines[batch.size()];
+    const v1::CertificateIssue& issue = line.event->certificate_issue();
+    batch.emplace_back(boost::json::object{{"number", issue.number()},
+                                           {"importer", issue.importer()},
+                                           {"importer_trader", issue.importer_trader()},
+                                           {"name", utf8_prefix(line.foreign_party->name, kFillTextBytesMax)}});
+    bytes += boost::json::serialize(batch.back()).size();
+  }
+  TRY_ASSIGN(auto response, office.post("foreign-parties", {{"compare", batch}}));
+  const auto* results = response["comparisons"].if_array();
+  if (results == nullptr || results->size() != batch.size())
+    return fail(Reason::UNAVAILABLE, "node", "the node did not return a result for each name");
+  for (std::size_t at = 0; at < batch.size(); ++at) {
+    const auto* other = (*results)[at].if_object();
+    if (other == nullptr || other->empty()) continue;
+    warnings[lines[at]->number] = prepare::make_warning(
+        "other_name",
+        "{trader} is {name} on the certificate {number}. Check the pseudonym, because its holder will read the price "
+        "and be recorded as the importer.",
+        {{"trader", lines[at]->event->certificate_issue().importer_trader()},
+         {"name", text_at(*other, "name")},
+         {"number", text_at(*other, "number")}});
+  }
+  return batch.size();
+}
+
 }  // namespace
+
+std::map<std::uint64_t, prepare::EventWarning> compare_consignees(const GlobalOptions& options,
+                                                                  const registers::ImportFile& file,
+                                                                  const ImportOptions& import) {
+  std::map<std::string, std::vector<const registers::ImportLine*>> by_party;
+  for (const registers::ImportLine& line : file.lines)
+    if (line.foreign_party && line.event && !line.event->certificate_issue().importer_trader().empty())
+      by_party[import.party_of(line)].push_back(&line);
+  std::map<std::uint64_t, prepare::EventWarning> warnings;
+  for (const auto& [party, lines] : by_party) {
+    auto office = OfficeClient::connect(options, party);
+    for (Lines rest = lines; office && !rest.empty();) {
+      const auto compared = compare_some(*office, rest, warnings);
+      if (!compared) break;
+      rest = rest.subspan(*compared);
+    }
+  }
+  return warnings;
+}
 
 void add_office_lookups(const GlobalOptions& options, registers::ReadingOptions& reading) {
   if (reading.format != registers::ImportFormat::kSheet) return;

@@ -10,7 +10,9 @@
 #include <string>
 #include <vector>
 
+#include "cli/import/import_options.h"
 #include "cli/terminal/context.h"
+#include "node/prepare/warnings/warnings.h"
 #include "node/registers/import_file.h"
 
 namespace kimberlite::cli {
@@ -18,6 +20,12 @@ namespace kimberlite::cli {
 /// Lets the reader of a sheet look up registered traders, unconnected participants and the companies of
 /// `reading.party`. If no node supplies them, the reader asks the user instead.
 void add_office_lookups(const GlobalOptions& options, registers::ReadingOptions& reading);
+
+/// Returns a warning for each line that issues a certificate to a trader whom the office last knew under another name.
+/// A party whose node does not respond gets none.
+std::map<std::uint64_t, prepare::EventWarning> compare_consignees(const GlobalOptions& options,
+                                                                  const registers::ImportFile& file,
+                                                                  const ImportOptions& import);
 
 /// What became of a register's names. Each count is a number of certificates and traders.
 struct NamesReport {

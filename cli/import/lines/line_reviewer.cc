@@ -58,6 +58,9 @@ Result<LineStep> LineReviewer::review(ActiveLine& active, Submission stated, std
   // The row's record may have had warnings.
   reviewed.advice.warnings.insert(reviewed.advice.warnings.begin(), advice.warnings.begin(), advice.warnings.end());
   advice = std::move(reviewed.advice);
+  if (const auto named = context_.options.name_warnings.find(active.line->number);
+      named != context_.options.name_warnings.end() && stated.event.has_certificate_issue())
+    advice.warnings.push_back(named->second);
   if (reviewed.allocation && reviewed.allocation->refusal) {
     TRY(context_.backend.check_records_current());
     TRY_ASSIGN(Error shortage, explain(active, stated.event, *reviewed.allocation->refusal));

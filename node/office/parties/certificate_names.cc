@@ -6,6 +6,7 @@
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/rules.h"
+#include "node/office/parties/known_parties.h"
 
 namespace kimberlite::office {
 namespace {
@@ -47,11 +48,9 @@ const std::string& own_trader(const Session& session, const v1::CertificateRecor
 
 bool names_other_party(const Session& session, const v1::CertificateRecord& before,
                        const v1::CertificateRecord& after) {
-  const auto foreign_trader = [&](const v1::CertificateRecord& copy) {
-    return copy.exporter() == session.participant ? copy.importer_trader() : copy.exporter_trader();
-  };
+  const std::string earlier = foreign_trader_on(session, before).trader;
   return before.importer() != after.importer() ||
-         (!foreign_trader(before).empty() && foreign_trader(before) != foreign_trader(after));
+         (!earlier.empty() && earlier != foreign_trader_on(session, after).trader);
 }
 
 bool is_blank(const ForeignParty& party) {
