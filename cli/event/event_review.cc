@@ -117,7 +117,8 @@ void print_advice(const Context& context, const prepare::Advice& advice) {
   if (!advice.stops.empty())
     context.err << "warning: This event moves the goods on despite a stop. The ledger may accept it all the same.\n";
   for (const prepare::EventWarning& warning : advice.warnings)
-    context.err << "warning: " << printable(with_commands(warning.text)) << '\n';
+    context.err << (prepare::is_routine(warning) ? "note: " : "warning: ") << printable(with_commands(warning.text))
+                << '\n';
 }
 
 std::optional<v1::CorrectionRecord> forecast_correction(EventSession& session, SignedEvent& subject) {

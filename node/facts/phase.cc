@@ -19,6 +19,11 @@ bool is_in_phase(std::string_view state, std::initializer_list<Phase> phases) {
   });
 }
 
+bool awaits_further_goods(const v1::CertificateRecord& certificate) {
+  return certificate.state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT &&
+         certificate.received_parcels() < certificate.parcels();
+}
+
 bool has_ended_unreceived(const v1::CertificateRecord& certificate) {
   return is_in_phase(certificate, {kUnused, kReturned, kReplaced}) ||
          certificate.state() == v1::CERTIFICATE_STATE_FORFEITED ||

@@ -51,6 +51,9 @@ bool is_in_phase(const v1::CertificateRecord& certificate, std::initializer_list
 /// The same for a state by its name in JSON and in the tables, such as "held".
 bool is_in_phase(std::string_view state, std::initializer_list<Phase> phases);
 
+/// Returns true if a further delivery is expected. If all parcels have arrived, a short receipt is final.
+bool awaits_further_goods(const v1::CertificateRecord& certificate);
+
 /// Returns true if the certificate has ended without a receipt, and can never cover its goods again.
 bool has_ended_unreceived(const v1::CertificateRecord& certificate);
 

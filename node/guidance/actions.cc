@@ -9,7 +9,9 @@
 
 #include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
+#include "node/facts/phase.h"
 #include "node/facts/rules_view.h"
+#include "node/facts/verdicts/import_receipt.h"
 #include "node/guidance/placeholders.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/state_key.h"
@@ -82,6 +84,8 @@ class ActionFinder {
     if (!content || !could_be_accepted(*content, in_key)) return std::nullopt;
     Action action{&event, event_to_json(completed), missing_fields(*content, is_confidential_)};
     action.values.erase("action");
+    if (completed.has_receipt_confirm() && needs_cause(completed.receipt_confirm()))
+      action.missing.emplace_back("cause");
     // This is an offer and no default, because the delivery may be only a part of the missing goods.
     if (completed.has_receipt_supplement())
       if (const auto certificate =
@@ -107,6 +111,21 @@ class ActionFinder {
         state_, {.party = signer_.party(), .key = key_, .block = place_, .chain_id = "", .checks_shape = false}, event);
   }
 
+  /// May change `filled`, which comes from fill_with_placeholders().
+  [[nodiscard]] Result<StateChanges> dry_run_filled(google::protobuf::Message& filled) const {
+    return dry_run(is_confidential_ ? with_confidential_placeholders(state_, now_, signer_.party(), filled)
+                                    : make_event(filled));
+  }
+
+  /// Returns true if the rules accept the receipt only with a reason.
+  [[nodiscard]] bool needs_cause(v1::ReceiptConfirm receipt) const {
+    fill_with_placeholders(receipt, now_);
+    receipt.clear_cause();
+    const auto outcome = dry_run_filled(receipt);
+    return !outcome &&
+           (outcome.error().reason == Reason::ACKNOWLEDGEMENT_MISSING || outcome.error().field.ends_with(".cause"));
+  }
+
   [[nodiscard]] bool could_be_accepted(const EventContent& event, const json::object& in_key) const {
     const auto tried = event.copy();
     fill_with_placeholders(*tried, now_);
@@ -116,8 +135,7 @@ class ActionFinder {
       if (dry_run(make_event(*hold))) return true;
       hold->clear_counted_parcels();
     }
-    const auto outcome = dry_run(
-        is_confidential_ ? with_confidential_placeholders(state_, now_, signer_.party(), *tried) : make_event(*tried));
+    const auto outcome = dry_run_filled(*tried);
     if (outcome) return true;
     // An error in a field that the signer fills in does not rule out the event, because the signer can correct it.
     // Fields that come from the record's state key cannot be changed.
@@ -142,6 +160,7 @@ bool is_importers_event(const EventKind& event) {
 /// The duties that no certificate state lists, named as in the view `duties`.
 constexpr std::string_view kRecordReceiptDuty = "confirmation to request";
 constexpr std::string_view kAnswerContestDuty = "contest to answer";
+constexpr std::string_view kDisputeDuty = "dispute";
 constexpr std::string_view kAddExportNoteDuty = "export note to add";
 
 /// Returns true if an exporter awaits the printed import confirmation. A lost certificate is replaced instead.
@@ -206,6 +225,8 @@ std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, Unconn
     steps.push_back({event_kind_named("receipt.record"), certificate.exporter(), std::string(kRecordReceiptDuty)});
   if (certificate.has_contest() && certificate.contest().responded_ms() == 0)
     steps.push_back({event_kind_named("cert.answer_contest"), certificate.importer(), std::string(kAnswerContestDuty)});
+  if (facts::dispute_status(certificate) == "open" && certificate.state() != v1::CERTIFICATE_STATE_VOIDED)
+    steps.push_back({event_kind_named("receipt.close_dispute"), certificate.importer(), std::string(kDisputeDuty)});
   for (const v1::NextStep& step : state->options().GetExtension(v1::means).next()) {
     const EventKind& event = *event_kind_named(step.event());
     if (event.option->signed_by() == v1::EventOption::OWN_KEY) {
@@ -213,6 +234,7 @@ std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, Unconn
       continue;
     }
     if (is_importers_event(event) ? sides.importer : sides.exporter) continue;
+    if (event.name == "receipt.supplement" && !facts::awaits_further_goods(certificate)) continue;
     // Only the importer can change a recorded certificate.
     if (event.name == "cert.correct" && !certificate.printed_number().empty()) continue;
     const bool is_replaced = has_corrections && event.name == "cert.correct";

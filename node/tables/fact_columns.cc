@@ -88,6 +88,10 @@ RowBatch& add_report_findings(RowBatch& row, const Message& record) {
                               limits(&Findings::confirmed), "}"));
 }
 
+RowBatch& add_awaits_goods(RowBatch& row, const Message& record) {
+  return row.add(std::int64_t{facts::awaits_further_goods(as_certificate(record))});
+}
+
 RowBatch& add_stock_statement(RowBatch& row, const Message& note) {
   return row.add(facts::stock_statement_in(static_cast<const v1::CertificateNote&>(note).text()));
 }
@@ -114,6 +118,7 @@ constexpr FactColumn kFactColumns[] = {
     {"certificates", "import_quarter", "TEXT", add_day<as_certificate, ledger::day_of_receipt, ledger::quarter_of>},
     {"certificates", "left_centicarats", "INTEGER", add_remaining<v1::CertificateRecord>},
     {"certificates", "frozen_centicarats", "INTEGER", add_frozen},
+    {"certificates", "awaits_goods", "INTEGER", add_awaits_goods},
     {"certificates", "report_findings", "TEXT", add_report_findings},
     {"corrections", "before_export_date", "TEXT", add_day<before_correction, ledger::day_of_shipment, format_date>},
     {"corrections", "before_import_date", "TEXT", add_day<before_correction, ledger::day_of_receipt, format_date>},

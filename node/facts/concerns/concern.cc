@@ -122,8 +122,8 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
      "The receipt is dated before the shipment, so one of the two dates is wrong."},
     {"trader_message", "Trader reports a discrepancy", "{trader} wrote to your office: {message}"},
     {"short_delivery", "Short delivery",
-     "Part of the goods has not arrived. Received: {received} of {declared} ct, in {received_parcels} of "
-     "{declared_parcels} parcels.",
+     "Less was received than declared: {received} of {declared} ct, in {received_parcels} of {declared_parcels} "
+     "parcels.",
      true},
     {"arrived_under_measure", "Arrived under a measure",
      "The measure {measure} applied to the exporter or the origin when the goods arrived."},

@@ -147,7 +147,8 @@ void compare_with_measurement(const EventCheck& check, const v1::CertificateReco
   const auto newest_first = std::views::reverse(certificate.history());
   const auto hold = std::ranges::find_if(newest_first, ledger::has_measurement);
   if (hold == newest_first.end()) return;
-  if (hold->measured_centicarats() != 0 && hold->measured_centicarats() != receipt.weight_centicarats()) {
+  if (hold->measured_centicarats() != 0 && facts::tolerance_in_force(check.state, check.now)
+                                               .differs(receipt.weight_centicarats(), hold->measured_centicarats())) {
     check.warn("weight_measured", "The office weighed {measured} ct, but you are confirming {carats} ct.",
                {{"measured", format_hundredths(hold->measured_centicarats())},
                 {"carats", format_hundredths(receipt.weight_centicarats())}});

@@ -127,6 +127,10 @@ void add_proposal_warnings(const EventCheck& check, const std::string& id, const
 
 }  // namespace
 
+bool is_routine(const EventWarning& warning) {
+  return warning.name == "importer_not_enrolled" || warning.name == "unknown_origin";
+}
+
 EventWarning make_warning(std::string_view name, std::string_view text, json::object values) {
   std::map<std::string, std::string> replacements;
   for (const auto& [key, value] : values) replacements["{" + std::string(key) + "}"] = json_text(value);
@@ -211,8 +215,11 @@ std::vector<EventWarning> warnings_about(const StateReader& state, const v1::Eve
 
 json::array warnings_to_json(const std::vector<EventWarning>& warnings) {
   json::array list;
-  for (const EventWarning& warning : warnings)
-    list.push_back(json::object{{"doubt", warning.name}, {"values", warning.values}, {"text", warning.text}});
+  for (const EventWarning& warning : warnings) {
+    json::object entry{{"doubt", warning.name}, {"values", warning.values}, {"text", warning.text}};
+    if (is_routine(warning)) entry["routine"] = true;
+    list.push_back(std::move(entry));
+  }
   return list;
 }
 

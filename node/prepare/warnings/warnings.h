@@ -34,6 +34,9 @@ struct EventWarning {
   Explanation parts = {};      ///< The parts of `text`. Set only for the kinds that a check can turn into an error.
 };
 
+/// Returns true if the warning states a normal condition of honest trade, which a client shows as plain text.
+bool is_routine(const EventWarning& warning);
+
 /// Returns a warning whose text has each of the `values` in place of its {name}.
 EventWarning make_warning(std::string_view name, std::string_view text, boost::json::object values = {});
 

@@ -135,6 +135,10 @@ WITH now AS (
               THEN (SELECT date(awaited_since, time) FROM described_certificates o WHERE o.key = c.key) END AS due
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
   WHERE side <> 'expert' AND (shipped IS NOT NULL OR expiry_date >= day)
+    -- No event says that a missing parcel will never come, so that duty lapses.
+    AND (event <> 'receipt.supplement' OR EXISTS (
+           SELECT 1 FROM certificates o WHERE o.key = c.key AND awaits_goods
+             AND (SELECT date(max(at), time) FROM certificates_history h WHERE h.key = o.key) >= day))
     -- Skip the duty to correct after a correction or its proposal, when another party must act next. Before rules
     -- version 5, skip it for re-exports too, whose carats are fixed by their sources.
     AND (event <> 'cert.correct' OR EXISTS (
