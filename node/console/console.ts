@@ -40,6 +40,7 @@ import {showExplorer} from './pages/explorer';
 import {showLayoutEditor} from './pages/form';
 import {showImport} from './pages/import';
 import {checkDroppedFile, showLibrary} from './pages/library';
+import {showMore} from './pages/more';
 import {showParcels} from './pages/my';
 import {showNew} from './pages/new';
 import {showPaper} from './pages/paper';
@@ -94,16 +95,17 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   import: {show: showImport, title: 'register_title', under: 'today', needsKey: true},
   my: {show: showParcels, title: 'nav_my', live: true, needsKey: true},
   events: {show: showEvents, title: 'sign_in', needsKey: true},
+  more: {show: listPage(showMore), title: 'nav_more'},
   scheme: {show: listPage(showDecisions), title: 'nav_scheme', live: true},
-  reports: {show: listPage(showReportLists), title: 'nav_reports'},
+  reports: {show: listPage(showReportLists), title: 'nav_more'},
   measures: {show: listPage(showMeasureLists), title: 'nav_measures'},
   participants: {show: listPage(showMembership), title: 'nav_participants'},
   indicators: {show: listPage(showAnomaliesPage), title: 'nav_indicators'},
   figures: {show: listPage(showStatistics), title: 'nav_figures'},
   flows: {show: showFlows, title: 'flows_title'},
   stones: {show: showStones, title: 'stones_follow', under: 'flows'},
-  reviews: {show: listPage(showReviewsPage), title: 'nav_reviews', under: 'participants'},
-  contacts: {show: listPage(showContactDirectory), title: 'nav_contacts', under: 'participants'},
+  reviews: {show: listPage(showReviewsPage), title: 'nav_reviews'},
+  contacts: {show: listPage(showContactDirectory), title: 'nav_contacts'},
   library: {show: showLibrary, title: 'nav_library'},
   document: {show: subjectPage(showDocumentPage), title: 'kind_document', under: 'library'},
   explorer: {show: showExplorer, title: 'nav_explorer'},
@@ -133,6 +135,11 @@ const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?:
   certificates: {show: showCertificateList, title: 'nav_certificates'},
   table: {show: showTable},
 };
+
+/// The pages that the user reaches through More, unless the navigation has them.
+const indexedPages = [
+  'scheme', 'reports', 'measures', 'participants', 'indicators', 'figures', 'flows', 'reviews', 'library', 'explorer'
+];
 
 /// The pages that rely on the office's records. Each loads the companies, which come with the gaps in those records.
 const officePages = ['today', 'apply', 'application', 'my', 'traders', 'company'];
@@ -215,7 +222,10 @@ async function start(): Promise<void> {
     // if this fails, errors show only the node's own message, without advice on a fix
     if (key) void loadRemedies().catch(() => undefined);
     const search = key && !['trader', 'administrator'].includes(key.kind) ? searchBox(ledger) : null;
-    addFrame(ledger, page, {navigation: navigationOf(key), here: chosen?.under ?? here, account, search});
+    const section = chosen?.under ?? here;
+    addFrame(
+        ledger, page,
+        {navigation: navigationOf(key), here: section, isInIndex: indexedPages.includes(section), account, search});
     await cleanUpSavedInput(ledger.key).catch(() => undefined);
     // A form must not be offered again before it is known whether its signature was recorded.
     if (key && (await reportEarlierSignatures(ledger, () => !signal.aborted)).hasLeftPage) return;

@@ -56,11 +56,16 @@ export class CompanyNames {
     return 'trader' in subject ? this.own.get(subject.trader) : this.fixed.parties[subject.number];
   }
 
-  /// Returns the name and address that are fixed on one side of a certificate, if the node knows them.
+  /// Returns the name and address on one side of a certificate, if the node knows them.
   details(certificate: Certificate, side: Side): ForeignParty|undefined {
     const number = String(certificate['number']);
     return certificate[side] === this.participant ? this.ownOn(number, certificate[`${side}_trader`]) :
-                                                    this.fixed.parties[number];
+                                                    this.fixed.parties[number] ?? this.fixed.known_exporters?.[number];
+  }
+
+  /// Returns the letterhead of one of the node's own offices that has received one of the certificates.
+  ofOffice(office: unknown): ForeignParty|undefined {
+    return this.fixed.offices?.[String(office)];
   }
 
   /// Like ofTrader(), but returns the name that is fixed on the certificate if it names this trader.
@@ -95,7 +100,8 @@ async function loadFixedNames(ledger: Ledger, numbers: string[]): Promise<Loaded
   const all: LoadedNames = {parties: {}};
   for (let at = 0; at < numbers.length; at += foreignPartiesMax) {
     const some = await fixedNames(ledger, numbers.slice(at, at + foreignPartiesMax));
-    for (const part of ['parties', 'companies', 'changes'] as const) Object.assign(all[part] ??= {}, some[part]);
+    for (const part of ['parties', 'companies', 'changes', 'known_exporters', 'offices'] as const)
+      Object.assign(all[part] ??= {}, some[part]);
   }
   return all;
 }

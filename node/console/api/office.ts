@@ -126,6 +126,8 @@ export interface FixedNames {
   parties: Record<string, ForeignParty>;
   companies: Record<string, ForeignParty&{trader: string}>;
   changes: Record<string, NameChange[]>;
+  known_exporters?: Record<string, ForeignParty>;  ///< of imports without a party, from the same trader's other imports
+  offices?: Record<string, ForeignParty>;          ///< the letterheads of the receiving offices, by office code
 }
 
 /// A trader gets only the names on certificates that name it.
@@ -155,20 +157,20 @@ export interface FillResult {
 }
 
 /// These keep a request within the node's limits of 500 entries and 128 KiB.
-const fillEntriesMax = 500;
-const fillBytesMax = 60_000;
+export const namesEntriesMax = 500;
+export const namesBytesMax = 60_000;
 /// The node refuses a text of this length. Cutting a longer one lets it refuse only that entry, and not the request.
-const fillTextLettersMax = 1_000;
+export const namesLettersMax = 1_000;
 
 /// Fills in the names and addresses that the office's records lack, and returns one result for each entry. It replaces
 /// nothing, and can be repeated. Only for officers.
 export async function fillNames(
     ledger: Ledger, resource: 'companies'|'foreign-parties',
     entries: (ForeignParty&({trader: string} | {number: string}))[]): Promise<FillResult[]> {
-  const cut = (text = '') => [...text].slice(0, fillTextLettersMax).join('');
+  const cut = (text = '') => [...text].slice(0, namesLettersMax).join('');
   const all = entries.map((entry) => ({...entry, name: cut(entry.name), address: cut(entry.address)}));
   const results: FillResult[] = [];
-  for (const fill of batches(all, jsonBytesOf, fillBytesMax, fillEntriesMax))
+  for (const fill of batches(all, jsonBytesOf, namesBytesMax, namesEntriesMax))
     results.push(...(await post<{results: FillResult[]}>(ledger, resource, {fill})).results);
   return results;
 }

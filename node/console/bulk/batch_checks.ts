@@ -1,11 +1,11 @@
 // Sorts the entries of a batch into those that are signed and those that are left out. The node judges the
 // certificates. This module adds only the checks of what the officer typed.
 
+import {actionsOn} from '../api/actions';
 import {Assessment, concernText, concernTitle, Names, withCompanies} from '../concerns/concern';
 import {loadConcerns} from '../concerns/load';
 import {Fields} from '../proof/wire';
-import {toleranceOf} from '../records/facts';
-import {actionsOn} from '../signing/actions';
+import {Tolerance} from '../records/facts';
 import {carats, count, percent, translate} from '../words/words';
 
 import {Batch, Entry, numberOf} from './batch_form';
@@ -15,9 +15,9 @@ import {dryRunRows, Row, stopsOf} from './register_rows';
 /// in a batch.
 const shortfallBasisPointsMax = 1_000;
 
-/// A way to deal with an entry that is left out. "hold" opens the form for a hold, "reason" is the batch's own field
-/// `cause`, and the others open the form for this one event.
-export type Remedy = 'shortfall'|'single'|'hold'|'reason';
+/// A way to deal with an entry that is left out. "hold" opens the form for a hold, and the others open the form for
+/// this one event.
+export type Remedy = 'shortfall'|'single'|'hold';
 
 /// Why an entry is left out.
 export interface Omission {
@@ -105,18 +105,16 @@ function refusalOf(entry: Entry, row: Row, tolerance: number, names: Names): Omi
       input: 'weight'
     };
   }
-  if (takesSharedReason(row)) return {title, text: translate('omitted_unconfirmed_text'), remedies: ['reason']};
-  return {title, text: row.fault, remedies: row.field === 'cause' ? ['single'] : []};
+  return {title, text: row.fault, remedies: row.field === 'cause' || takesSharedReason(row) ? ['single'] : []};
 }
 
 /// Returns what the officer must read before signing a row.
-function warningsOf({warnings, event, assessment}: Row, names: Names): string[] {
+function warningsOf({warnings, assessment}: Row, names: Names): string[] {
   const isPartlyChecked = assessment.failed || assessment.unchecked.length > 0;
   return [
     ...assessment.concerns.filter(({level}) => level !== 'note')
         .map((one) => `${concernTitle(one)}. ${concernText(one, names)}`),
-    ...isPartlyChecked ? [translate('batch_partly_checked')] : [], ...warnings.map(({text}) => text),
-    ...event['cause'] ? [translate('batch_reason_given', {reason: String(event['cause'])})] : []
+    ...isPartlyChecked ? [translate('batch_partly_checked')] : [], ...warnings.map(({text}) => text)
   ];
 }
 
@@ -129,16 +127,16 @@ export async function checkEntries(batch: Batch, entries: Entry[], {cause, ...sh
     return (await dryRunRows(ledger, 'batch', lines)).map((row, at): [Entry, Row] => [some[at] as Entry, row]);
   };
   const names = withCompanies(batch.countries, batch.companies);
-  const [first, [parameters], assessments] = await Promise.all([
-    dryRun(entries.filter((entry) => !omissionOf(entry, batch)), shared), ledger.query('parameters_now'),
+  const [first, tolerance, assessments] = await Promise.all([
+    dryRun(entries.filter((entry) => !omissionOf(entry, batch)), shared), Tolerance.load(ledger),
     loadConcerns(ledger, entries.filter((entry) => omissionOf(entry, batch)).map(numberOf))
   ]);
   const refused = first.filter(([, row]) => takesSharedReason(row)).map(([entry]) => entry);
   const rows = new Map([...first, ...cause ? await dryRun(refused, {...shared, cause}) : []]);
   const checked = entries.map((entry): Checked => {
     const row = rows.get(entry);
-    const tolerance = toleranceOf(ledger, parameters, declaredOf(entry));
-    const omission = row ? refusalOf(entry, row, tolerance, names) : omissionOf(entry, batch);
+    const omission =
+        row ? refusalOf(entry, row, tolerance.shareOf(declaredOf(entry)), names) : omissionOf(entry, batch);
     const assessment = row?.assessment ?? assessments(numberOf(entry));
     if (omission) return {...entry, omission, assessment, warnings: []};
     return {...entry, row: row as Row, assessment, warnings: warningsOf(row as Row, names)};

@@ -16,7 +16,7 @@ import {acknowledgementIn} from '../records/comparison';
 import {wholeWords} from '../records/whole_words';
 import {controlValues} from '../ui/control_values';
 import {Child, h} from '../ui/dom';
-import {choiceField, field, FieldError, formCard, messageOf} from '../ui/fields';
+import {choiceField, field, FieldError, foldedFields, formCard, messageOf} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {Column, dataTable} from '../ui/table';
 import {amount, TextKey, translate, translateCount} from '../words/words';
@@ -38,7 +38,7 @@ export const batchKinds: BatchKind[] = [
     noun: 'receipts',
     side: 'importer',
     states: [...new Set(['arrived', ...statesIn.underWay] as const)],  // the goods that have arrived come first
-    shared: ['cause', 'receipt_date', 'late_cause']
+    shared: ['receipt_date', 'late_cause']
   },
   {event: 'cert.ship', noun: 'shipments', side: 'exporter', states: ['issued'], shared: ['ship_date', 'late_cause']},
   {event: 'cert.arrive', noun: 'arrivals', side: 'importer', states: ['shipped'], shared: []},
@@ -162,23 +162,24 @@ export class BatchForm {
   readonly element: HTMLFormElement;
   private lines: Line[];
   private readonly saved: SavedInput;
+  private readonly more: HTMLDetailsElement;
 
   /// `shared` has the inputs for the kind's shared fields. `review` gets the valid entries and the shared values.
+  /// `cause` is the reason for the receipts that the importing trader has not confirmed, if the ledger needs one.
   constructor(
       private readonly batch: Batch, parcels: Parcel[], private readonly shared: Map<string, Input>,
+      private readonly cause: Input|undefined,
       private readonly review: (entries: Entry[], shared: Fields) => Promise<void>) {
     this.lines = parcels.map((parcel) => new Line(batch, parcel));
     const allIntact =
         h('button', {type: 'button', id: 'all-seals', click: () => this.answerAllIntact()}, icon('check'),
           translate('batch_all_intact'));
-    const more =
-        h('details', {}, h('summary', {}, translate('batch_more_details')),
-          h('div', {class: 'stack'}, [...shared.values()].map(({element}) => element)));
+    this.more = foldedFields('more_fields', [...shared.values()].map(({element}) => element));
     const content = [
       dataTable(this.columns(), this.lines), batch.kind.noun === 'receipts' ? h('div', {}, allIntact) : null,
-      shared.size > 0 ? more : null
+      cause?.element, shared.size > 0 ? this.more : null
     ];
-    this.saved = new SavedInput(batch.ledger, ...this.subjects(more));
+    this.saved = new SavedInput(batch.ledger, ...this.subjects());
     this.element = formCard(this.saved, content, translate('go_on'), () => this.submit(), translate('check_follows'));
     this.element.classList.add('several');
     this.element.addEventListener('keydown', (event) => this.moveOnEnter(event));
@@ -200,11 +201,6 @@ export class BatchForm {
     input?.select();
   }
 
-  focusShared(name: string): void {
-    this.element.querySelector('details')?.setAttribute('open', '');
-    this.shared.get(name)?.element.querySelector('input')?.focus();
-  }
-
   /// Removes the rows of certificates that need no further entry, with their saved input.
   remove(numbers: string[]): void {
     for (const line of this.lines)
@@ -213,10 +209,10 @@ export class BatchForm {
     void this.saved.save();
   }
 
-  /// Each row is saved by itself, so that any later batch with its certificate can resume it. The shared fields in
-  /// `more` are saved with each row that has input, and with the first row.
-  private subjects(more: HTMLElement): Subject[] {
-    const shared = controlValues(more);
+  /// Each row is saved by itself, so that any later batch with its certificate can resume it. The shared fields
+  /// are saved with each row that has input, and with the first row.
+  private subjects(): Subject[] {
+    const shared = controlValues(this.more, ...this.cause ? [this.cause.element] : []);
     return this.lines.map((line, at) => {
       const own = controlValues(line.inputField, line.parcelsField, line.usdField, line.seals.element);
       const typed = () => {
@@ -271,9 +267,10 @@ export class BatchForm {
   private async submit(): Promise<FieldError[]> {
     const errors: FieldError[] = [];
     const entries = this.lines.map((line) => line.read(errors));
-    const rowErrors = errors.length;
     const shared = [...this.shared].map(([name, input]) => [name, input.read(errors)]).filter(([, value]) => value);
-    if (errors.length > rowErrors) this.element.querySelector('details')?.setAttribute('open', '');
+    const needsCause = entries.some(({event, parcel}) => event && !parcel['acknowledgement_at']);
+    const cause = needsCause && this.cause?.read(errors);
+    if (cause) shared.push(['cause', cause]);
     if (errors.length > 0) return errors;
     const given = entries.filter(({event, sealsIntact}) => event || sealsIntact === false);
     if (given.length === 0) return [{control: this.lines[0]?.input, message: translate('several_none')}];

@@ -29,7 +29,6 @@ import {signRows} from './register_signing';
 export interface Exits {
   /// Returns to a certificate's input. Absent if the batch has no form.
   change?: (number: string) => void;
-  changeReason?: () => void;
   /// Replaces the review with a new one, because a concern has arisen.
   checkAgain: () => Promise<void>;
   /// Called when these certificates have an event on the ledger. `isFinished` is false if other entries still wait for
@@ -57,7 +56,7 @@ function omittedRow({ledger, kind}: Batch, entry: Checked, {cause: _, ...dates}:
   const {omission} = entry;
   if (!omission) return [];
   const number = numberOf(entry);
-  const {change, changeReason} = exits;
+  const {change} = exits;
   const done = () => exits.recorded([number], translate('sent'), false);
   const start = (text: TextKey, event: string, values: Fields, label?: string) => {
     const presets = {values: {...values, number}, hidden: ['number', 'exporter'], draft: true, ...label ? {label} : {}};
@@ -71,7 +70,6 @@ function omittedRow({ledger, kind}: Batch, entry: Checked, {cause: _, ...dates}:
       const text = entry.canHoldAgain ? 'do_state_measurement' : 'batch_hold';
       return start(text, 'receipt.hold', holdValues(entry, hasDetailedFindings(ledger)), translate(text));
     },
-    reason: () => changeReason && button(translate('batch_enter_reason'), changeReason),
   };
   const {input} = omission;
   const actions = [
@@ -200,8 +198,7 @@ function signingOf({ledger, kind}: Batch, all: Checked[], ready: Checked[], exit
   };
 }
 
-/// Renders the fields that go into every event, such as the date of a late entry. A reason appears in the warnings of
-/// the entries that need it.
+/// Renders the fields that go into every event, such as the date of a late entry.
 function sharedFacts({kind}: Batch, shared: Fields): HTMLElement|null {
   const fact = ([name, value]: [string, Json]):
       [string, Child] => [fieldLabel(kind.event, name), name.endsWith('_date') ? day(String(value)) : String(value)];
@@ -214,6 +211,7 @@ export function batchReview(batch: Batch, all: Checked[], shared: Fields, exits:
   const ready = all.filter(({omission}) => !omission);
   const omitted = all.flatMap((entry) => omittedRow(batch, entry, shared, exits));
   const warned = ready.filter(({warnings}) => warnings.length > 0);
+  const reasoned = ready.filter(({row}) => row?.event['cause']).map(numberOf);
   const counts = {ready: count(ready.length), omitted: count(omitted.length)};
   return {
     title: translate(`batch_check_${batch.kind.noun}`),
@@ -225,6 +223,9 @@ export function batchReview(batch: Batch, all: Checked[], shared: Fields, exits:
         (entry) =>
             [h('b', {}, numberOf(entry)), ': ',
              entry.warnings.map((text, index) => [index > 0 ? [' ', h('br')] : null, text])]),
+    notes: reasoned.length > 0 ?
+        [translate('batch_reason_given', {numbers: reasoned.join(', '), reason: String(shared['cause'])})] :
+        [],
     content: card(
         translateCount('batch_all', all.length), [entryTable(batch, all, ready, exits), sharedFacts(batch, shared)]),
     signing: ready.length > 0 ? signingOf(batch, all, ready, exits) : undefined,

@@ -1,6 +1,7 @@
 // The review of a register (spreadsheet) before signing, and its result afterwards.
 import {Ledger} from '../api/ledger';
-import {concernPanel, levelTag, uncheckedLine} from '../concerns/panel';
+import {mergedAssessment} from '../concerns/concern';
+import {concernLine, levelTag} from '../concerns/panel';
 import {certificateLink} from '../records/certificate_link';
 import {omittedCard, OmittedRow, showReview, SigningInput} from '../signing/review_step';
 import {Child, h} from '../ui/dom';
@@ -26,8 +27,8 @@ import {isWriteOff} from './register_stock';
 import {byLine, CheckedRegister, fileSummary, fileTitle, printLink, warningsOfRows} from './register_summary';
 import {rowName} from './register_table';
 
-/// The warnings that explain a row's refusal.
-const faultWarnings = ['lots_left_out', 'possible_name', 'row_voided'];
+/// The warnings that explain a row's refusal, or that the form for that one row would not repeat.
+const faultWarnings = ['lots_left_out', 'other_name', 'possible_name', 'row_voided'];
 
 /// Changed rows and possible edits have their own cards.
 const faultyRows = (rows: Row[]) => byLine(rows.filter((row) => row.fault && !isChanged(row) && !isPossibleEdit(row)));
@@ -53,17 +54,13 @@ function faultText(row: Row, {reading, vocabulary: {countries}}: CheckedRegister
   ];
 }
 
-/// Renders the stops and checks of the rows that will be signed, and the facts that were not checked.
-function concernsOfRows(rows: Row[], countries: Map<string, string>): Child {
-  const alerts = ({assessment}: Row) => assessment.concerns.filter(({level}) => level !== 'note');
-  const panel = (row: Row) => concernPanel({concerns: alerts(row), unchecked: []}, countries, {heading: rowName(row)});
-  const concerned = byLine(rows).filter((row) => alerts(row).length > 0);
-  const failed = rows.find(({assessment}) => assessment.failed);
-  return [
-    failed ? concernPanel(failed.assessment, countries) : null,
-    concerned.length > 0 ? shortened(concerned, (some) => h('div', {class: 'stack'}, some.map(panel))) : null,
-    uncheckedLine({concerns: [], unchecked: [...new Set(rows.flatMap(({assessment}) => assessment.unchecked))]})
-  ];
+/// Renders the checks of the rows that will be signed, as one item of the review's list.
+function checksOfRows(rows: Row[], countries: Map<string, string>): Child[] {
+  const checks = ({assessment}: Row) => assessment.concerns.filter(({level}) => level !== 'note');
+  const item = (row: Row) =>
+      h('div', {}, h('h3', {}, rowName(row)), checks(row).map((one) => concernLine(one, countries)));
+  const concerned = byLine(rows).filter((row) => checks(row).length > 0);
+  return concerned.length > 0 ? [shortened(concerned, (some) => h('div', {class: 'stack'}, some.map(item)))] : [];
 }
 
 /// Lists the first faulty rows, and then offers all of them as a file. Calls `redraw` if the user signs one by itself.
@@ -144,8 +141,12 @@ class RegisterReview {
         title: translateCount(faulty.some(isStopped) ? 'register_stopped' : 'register_omitted', faulty.length),
         rows: omittedRows(ledger, register, () => this.show(place))
       },
-      concerns: concernsOfRows(open, vocabulary.countries),
-      warnings: warningsOfRows(open),
+      concerns: {
+        assessment: {...mergedAssessment(open.map(({assessment}) => assessment)), concerns: []},
+        names: vocabulary.countries
+      },
+      warnings: [...checksOfRows(open, vocabulary.countries), ...warningsOfRows(open, 'warnings')],
+      notes: warningsOfRows(open, 'notes'),
       content: [
         card(fileTitle(fileName, reading), padded(fileSummary(register), answersHint(reading))),
         historyCard(ledger, rows, register.onlyOnLedger), undrawnCard(rows),

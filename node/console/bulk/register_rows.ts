@@ -8,6 +8,7 @@ import {eventRefusalMessage} from '../forms/refusals';
 import {Fields} from '../proof/wire';
 import {refusalWith} from '../signing/allocation';
 import {complete, Completed, hasNewWarning, requestBytesMax, requestEventsMax, RowDetails, RowPlan, Warning} from '../signing/completion';
+import {consigneeWarnings} from '../signing/consignee_check';
 import {EncryptionCheck} from '../signing/encryption';
 import {ListedNames} from '../signing/listed_names';
 import {optionalText, translate} from '../words/words';
@@ -28,6 +29,7 @@ export interface Row {
   reason: string;  ///< the reason code of the ledger's refusal; empty if there is none
   plan?: RowPlan|undefined;
   warnings: Warning[];
+  notes: Warning[];
   assessment: Assessment;
   stops: string[];  ///< the codes of the concerns and warnings for which the node leaves the row out
   onLedger: boolean;
@@ -84,6 +86,7 @@ function uncheckedRow(ledger: Ledger, source: Line): Row {
     reason: '',
     plan: undefined,
     warnings: [],
+    notes: [],
     assessment: notChecked,
     stops: [],
     onLedger: false,
@@ -95,10 +98,10 @@ function uncheckedRow(ledger: Ledger, source: Line): Row {
 
 /// Copies the result of the dry run into the row. An encrypted value that fails its check makes the row faulty.
 async function applyResult(check: EncryptionCheck, row: Row, completed: Completed): Promise<void> {
-  const {event, filled, warnings, assessment, stops, refusal, onLedger} = completed;
+  const {event, filled, warnings, notes, assessment, stops, refusal, onLedger} = completed;
   const {field = '', reason = ''} = refusal ?? {};
   Object.assign(
-      row, {event, filled, warnings, assessment, stops, fault: obstacleTo(completed), field, reason, onLedger});
+      row, {event, filled, warnings, notes, assessment, stops, fault: obstacleTo(completed), field, reason, onLedger});
   if (row.fault || onLedger) return;
   try {
     row.toSign = await check.eventToSign(completed);
@@ -204,6 +207,14 @@ export function namesOf({event, plan, source: {foreign_party: party, companies =
   return {foreign: party ? [{number, ...party}] : [], companies};
 }
 
+/// Adds the warnings about the consignees of the rows that issue a certificate.
+async function compareConsignees(ledger: Ledger, rows: Row[]): Promise<void> {
+  const issuing = rows.filter((row) => !isRecorded(row) && !row.waits && row.source.event['action'] === 'cert.issue');
+  const named = issuing.map(({source}) => ({event: source.event, name: source.foreign_party?.name ?? ''}));
+  const warnings = await consigneeWarnings(ledger, named);
+  issuing.forEach((row, at) => row.warnings = [...row.warnings, ...warnings[at] ?? []]);
+}
+
 interface DryRunOptions {
   lateCause?: string|undefined;  ///< without it, late rows count as valid, but the ledger would refuse their events
   onProgress?: (done: number) => void;  ///< gets the number of rows checked so far
@@ -236,6 +247,7 @@ export async function dryRunRows(
     if (!hasUnsigned) await forEachConcurrently(rowBatches(part, sizeOf, requestBytesMax, requestEventsMax), request);
     hasUnsigned ||= openRows(part).length > 0;
   }
+  await compareConsignees(ledger, open);
   return rows;
 }
 

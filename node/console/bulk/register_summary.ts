@@ -89,9 +89,9 @@ export function printLink(all: Row[]): Child {
   return action === 'cert.record' ? null : papersLink([...numbers], action === 'receipt.confirm');
 }
 
-/// Lists the warnings by row. Repeated ones are listed once, so that they do not bury the others.
-export function warningsOfRows(rows: Row[]): Child[] {
-  const all = byLine(rows).flatMap((row) => row.warnings.map((warning) => ({row, ...warning})));
+/// Lists the warnings or the notes by row. Repeated ones are listed once, so that they do not bury the others.
+export function warningsOfRows(rows: Row[], kind: 'warnings'|'notes'): Child[] {
+  const all = byLine(rows).flatMap((row) => row[kind].map((warning) => ({row, ...warning})));
   const unchecked = all.find(({code}) => code === 'repeat_unchecked');
   const others = all.filter(({code}) => code !== unchecked?.code);
   const lines: Record<string, number[]> = {};
@@ -117,8 +117,8 @@ export function fileSummary({reading, rows}: CheckedRegister): HTMLElement {
   return h(
       'div', {class: 'file-summary'}, isAllSkipped ? h('p', {}, h('b', {}, translate('register_all_skipped'))) : null,
       rows.length > 0 && table?.event && !isStatistics(table.event) ? fileTotals(table, rows) : null,
-      warningsOfRows(noted).map((warning) => h('p', {}, warning)), notices.map((notice) => h('p', {}, notice)),
-      table ? notImported(table) : null, uncomparedColumns(reading, rows),
+      warningsOfRows(noted, 'warnings').map((warning) => h('p', {}, warning)),
+      notices.map((notice) => h('p', {}, notice)), table ? notImported(table) : null, uncomparedColumns(reading, rows),
       allocated > 0 ? h('p', {}, h('b', {}, translate('register_allocated', {count: count(allocated)}))) : null,
       waiting > 0 ? h('p', {}, h('b', {}, translate('register_waiting', {count: count(waiting)}))) : null,
       twoEvents ? h('p', {}, twoEventText('register_records', twoEvents)) : null,

@@ -3,6 +3,8 @@ import {reportDownload} from '../api/activity';
 import {Ledger, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {fetchProof} from '../api/proofs';
+import {needsAttention} from '../concerns/concern';
+import {nameButton, sides} from '../forms/name_form';
 import {isInPhase, remainingOf} from '../records/facts';
 import {nextNumber} from '../records/next_number';
 import {mayWriteOff, writeOffFormPage} from '../records/write_offs';
@@ -11,8 +13,8 @@ import {Child, h, link} from '../ui/dom';
 import {saveFile} from '../ui/save_file';
 import {actionLabel, translate} from '../words/words';
 
-import {holdOffer} from './concerns_card';
 import {Contents} from './contents';
+import {mainAction} from './main_action';
 
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
 /// A re-export's proof has no related records, because they would give its suppliers and their prices to the receiver.
@@ -34,10 +36,11 @@ function printLinks({number, printed_number: printed, received}: Row<'certificat
   ];
 }
 
-/// The issuing office needs the paper until the goods have arrived, so its link is not hidden in the menu.
-function printButton({key}: Ledger, {number, state, issuing_body: office}: Row<'certificates'>): HTMLElement|null {
-  if (key?.kind !== 'body' || key.holder !== office || !['issued', 'shipped'].includes(String(state))) return null;
-  return h('a', {href: `/paper/${number}`, class: 'btn'}, translate('print_certificate'));
+/// Once the seals are entered, the original can show them. The issuing office's link is then not hidden in the menu.
+function printButton({key}: Ledger, {certificate, assessment}: Contents, isPrimary: boolean): HTMLElement|null {
+  const {number, state, issuing_body: office} = certificate;
+  if (key?.kind !== 'body' || key.holder !== office || state !== 'shipped' || needsAttention(assessment)) return null;
+  return h('a', {href: `/paper/${number}`, class: isPrimary ? 'btn primary' : 'btn'}, translate('print_certificate'));
 }
 
 function issuingLinks(ledger: Ledger, certificate: Row<'certificates'>): Child[] {
@@ -83,26 +86,32 @@ async function withReplacementNumber(ledger: Ledger, {actions: all, certificate}
   };
 }
 
-/// Calls `done` once an event is on the ledger.
+/// `others` are further items of the menu. Calls `done` once an event is on the ledger.
 export async function certificateActions(
-    ledger: Ledger, contents: Contents, hasProof: boolean, done: () => void): Promise<Child> {
+    ledger: Ledger, contents: Contents, hasProof: boolean, others: Child[], done: () => void): Promise<Child> {
   const {certificate} = contents;
   const {number} = certificate;
   const offered = await withReplacementNumber(ledger, contents);
-  // Beside a stop, the page's primary button holds the goods, and the usual next step moves into the menu.
-  const actions = holdOffer(contents) ? {...offered, next: []} : offered;
+  const {main, decision, ...actions} =
+      mainAction(ledger, contents, withCorrectionLabel(withBanException(offered, contents), certificate), done);
   const download = () => void saveProof(ledger, contents);
   const canRecordAgain = actions.actions.some(({event}) => event === 'cert.void_record');
-  const printing = printButton(ledger, certificate);
-  return actionButtons(ledger, withCorrectionLabel(withBanException(actions, contents), certificate), done, {
+  const hasNextStep = actions.next.some(({event}) => actions.actions.some((action) => action.event === event));
+  const printing = printButton(ledger, contents, !hasNextStep);
+  const correcting = correctionLink(`certificate/${number}`, offered);
+  return actionButtons(ledger, actions, done, {
+    main: main ?? (hasNextStep ? null : printing),
+    decision,
     addresses: {
       'receipt.acknowledge': `/my/${number}${certificate['acknowledgement_at'] ? '?form=correct' : ''}`,
       'receipt.dispute': `/my/${number}?form=dispute`
     },
-    beside: [printing, correctionLink(`certificate/${number}`, actions)],
+    beside: [hasNextStep ? printing : null, correcting],
     others: [
       canRecordAgain ? link(`/import?record&replace=${number}`, translate('do_record_again')) : null,
       ...printLinks(certificate, printing !== null), ...issuingLinks(ledger, certificate),
+      // The page "Correct a mistake" has these, but only networks with corrections have that page.
+      ...correcting ? [] : sides.map((side) => nameButton(ledger, certificate, contents.companies, side)), ...others,
       hasProof ? h('button', {type: 'button', click: download}, translate('download_proof')) : null
     ]
   });

@@ -1,4 +1,5 @@
 // Loads everything that a certificate's page shows.
+import {actionsOn} from '../api/actions';
 import {CompanyNames, loadCompanyNames} from '../api/company_names';
 import {formerImporters} from '../api/confidentiality';
 import {Ledger, Refusal, Row} from '../api/ledger';
@@ -12,9 +13,11 @@ import {CertificateValues, withLocalValues} from '../confidential/certificate_va
 import {loadShares} from '../custody/load_chain';
 import {Share} from '../proof/chain';
 import {acknowledgementIn, Measured} from '../records/comparison';
+import {Tolerance} from '../records/facts';
+import {incidentDuties} from '../records/incidents';
 import {namesOf} from '../records/notes';
 import {Certificate, loadCertificate} from '../records/origins';
-import {Actions, actionsOn} from '../signing/actions';
+import {Actions} from '../signing/actions';
 import {translate} from '../words/words';
 
 import {withRecording} from './recording';
@@ -26,8 +29,10 @@ export interface Contents {
   goods: Row<'certificates_hs'>[];  ///< one row per HS code
   steps: Row<'history'>[];          ///< the history, oldest first
   duties: Row<'today'>[];           ///< the user's own participant's pending tasks for this certificate
+  incidentDuties: Row<'today'>[];   ///< all participants' tasks that end a report of a duplicate
   checked: Row<'check'>|undefined;  ///< the public check, if the number was presented twice
   assessment: Assessment;
+  tolerance: Tolerance;
   duplicateReports: Row<'incidents_reports'>[];  ///< rows of `incidents_reports`
   duplicateAnswers: Row<'incidents_answers'>[];  ///< rows of `incidents_answers`
   attachedNotes: Row<'notes_notes'>[];           ///< oldest first; empty if the user may not read them
@@ -55,17 +60,19 @@ async function ownDuties(ledger: Ledger, number: string): Promise<Row<'today'>[]
 
 /// Throws Refusal: NOT_FOUND if the tables have no such certificate, and NOT_A_PARTICIPANT if the user may not read it.
 export async function loadContents(ledger: Ledger, number: string): Promise<Contents> {
-  const [stored, goods, seals, steps, participantRows, possible, valueRows, assessment, notes] = await Promise.all([
-    loadCertificate(ledger, number),
-    ledger.query('certificates_hs', {key: number}),
-    ledger.query('certificates_seals', {key: number}),
-    ledger.query('history', {number, order: 'step'}),
-    ledger.query('participants'),
-    actionsOn(ledger, `certificate/${number}`),
-    CertificateValues.load(ledger, number),
-    loadConcernsOf(ledger, number),
-    optional(ledger.query('notes_notes', {key: number, order: 'entry'}), []),
-  ]);
+  const [stored, goods, seals, steps, participantRows, possible, valueRows, assessment, notes, tolerance] =
+      await Promise.all([
+        loadCertificate(ledger, number),
+        ledger.query('certificates_hs', {key: number}),
+        ledger.query('certificates_seals', {key: number}),
+        ledger.query('history', {number, order: 'step'}),
+        ledger.query('participants'),
+        actionsOn(ledger, `certificate/${number}`),
+        CertificateValues.load(ledger, number),
+        loadConcernsOf(ledger, number),
+        optional(ledger.query('notes_notes', {key: number, order: 'entry'}), []),
+        Tolerance.load(ledger),
+      ]);
   if (!stored) throw new Refusal('NOT_FOUND', 'number', translate('certificate_not_found'));
   const proposers =
       possible.corrections?.applied.map(({participant: by, signatures: [first]}) => ({by, ...first})) ?? [];
@@ -73,7 +80,7 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
                       .filter(({by, public_key: key}) => key && by === ledger.key?.party)
                       .map(({public_key: key}) => String(key));
   const incidentRows = <R>(load: () => Promise<R[]>) => stored['second_papers'] ? optional(load(), []) : [];
-  const [shares, [checked], revealed, officers, earlier, duties, companies, sentRemarks, reports, answers, former] =
+  const [shares, [checked], revealed, officers, earlier, duties, companies, sentRemarks, reports, answers, former, reportDuties] =
       await Promise.all([
         optional(loadShares(ledger, number), []),
         stored['presented_twice'] ? ledger.query('check', {number}) : [],
@@ -86,6 +93,7 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
         incidentRows(() => ledger.query('incidents_reports', {key: number})),
         incidentRows(() => ledger.query('incidents_answers', {key: number})),
         formerImporters(ledger, stored),
+        incidentRows(() => incidentDuties(ledger, number)),
       ]);
   const participants = namesByCode(participantRows);
   const values = new CertificateValues(revealed, valueRows, participants, former);
@@ -95,8 +103,10 @@ export async function loadContents(ledger: Ledger, number: string): Promise<Cont
     goods,
     steps,
     duties,
+    incidentDuties: reportDuties,
     checked,
     assessment,
+    tolerance,
     duplicateReports: reports.filter(({kind}) => kind === 'SECOND_PAPER'),
     duplicateAnswers: answers,
     attachedNotes: notes,

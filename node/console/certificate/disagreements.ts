@@ -1,32 +1,18 @@
-// What a trader has told the office about a shipment: a closed dispute on the ledger, and remarks on the office's own
-// node.
+// The remarks that a trader has sent to its office about a shipment, and the office's responses.
 import {SavedInput} from '../account/saved_input';
-import {Cell, Ledger, Row} from '../api/ledger';
+import {Cell, Ledger} from '../api/ledger';
 import {closeRemark, isOwnOfficer, Remark} from '../api/office';
+import {Concern} from '../concerns/concern';
 import {Child, h, replace} from '../ui/dom';
 import {field, FieldError, formCard} from '../ui/fields';
 import {card, pageHead} from '../ui/layout';
-import {alertBox, tag} from '../ui/status';
+import {tag} from '../ui/status';
 import {openStep, showNotice} from '../ui/step';
 import {moment, translate} from '../words/words';
 
 import {Contents} from './contents';
 
 const quoted = (text: Cell) => h('q', {dir: 'auto'}, text);
-
-/// Renders a dispute of the receipt with the office's decision, or returns null if none is closed. An open dispute is a
-/// concern.
-export function closedDispute(certificate: Row<'certificates'>): HTMLElement|null {
-  const {dispute_at: raised, dispute_closed: closed, dispute_closed_by: office = ''} = certificate;
-  if (!closed) return null;
-  return h(
-      'section', {id: 'dispute'},
-      alertBox(
-          'waiting', h('b', {}, translate('dispute_closed_title')),
-          h('p', {}, translate('dispute_raised', {time: moment(raised)}), ' ', quoted(certificate['dispute_cause'])),
-          h('p', {}, translate('dispute_decided', {office, time: moment(closed)}), ' ',
-            quoted(certificate['dispute_decision']))));
-}
 
 function openResponseForm(ledger: Ledger, remark: Remark, done: () => void): void {
   const response = h('textarea', {name: 'response', rows: 3});
@@ -49,10 +35,22 @@ function openResponseForm(ledger: Ledger, remark: Remark, done: () => void): voi
   response.focus();
 }
 
+/// Returns the open discrepancy that a concern quotes, if it quotes one.
+export function remarkOf({remarks}: Contents, {code, values}: Concern): Remark|undefined {
+  if (code !== 'trader_message') return undefined;
+  return remarks.find(
+      ({kind, response, text}) => kind === 'discrepancy' && response === undefined && text === values['message']);
+}
+
+/// Returns null unless the user is an officer of this node. Calls `done` after the officer has closed the discrepancy.
+export function responseButton(ledger: Ledger, remark: Remark, style: string, done: () => void): HTMLElement|null {
+  const click = () => openResponseForm(ledger, remark, done);
+  return isOwnOfficer(ledger) ? h('button', {type: 'button', class: style, click}, translate('remark_respond')) : null;
+}
+
 function remarkItem(ledger: Ledger, {companies}: Contents, remark: Remark, done: () => void): HTMLElement {
   const {kind, response, text, trader, at} = remark;
   const isOpen = kind === 'discrepancy' && response === undefined;
-  const respond = () => openResponseForm(ledger, remark, done);
   const status: Child = kind === 'comment' ?
       null :
       tag(isOpen ? 'attention' : 'done', translate(isOpen ? 'remark_open' : 'remark_closed'));
@@ -63,13 +61,13 @@ function remarkItem(ledger: Ledger, {companies}: Contents, remark: Remark, done:
         response === undefined ?
             null :
             h('p', {class: 'remark'}, translate('remark_office_responded'), ' ', quoted(response))),
-      isOpen && isOwnOfficer(ledger) ? h('button', {type: 'button', click: respond}, translate('remark_respond')) :
-                                       null);
+      isOpen ? responseButton(ledger, remark, 'btn', done) : null);
 }
 
-/// Returns null if there are no remarks. Calls `done` after the officer has closed a discrepancy.
+/// Renders the remarks that the problem box does not quote, or returns null if there are none.
 export function remarksCard(ledger: Ledger, contents: Contents, done: () => void): HTMLElement|null {
-  if (contents.remarks.length === 0) return null;
-  const items = contents.remarks.map((remark) => remarkItem(ledger, contents, remark, done));
-  return card(translate('remarks_title'), h('ul', {id: 'remarks', class: 'list'}, items));
+  const inBox = contents.assessment.concerns.map((concern) => remarkOf(contents, concern));
+  const items =
+      contents.remarks.filter((one) => !inBox.includes(one)).map((one) => remarkItem(ledger, contents, one, done));
+  return items.length > 0 ? card(translate('remarks_title'), h('ul', {id: 'remarks', class: 'list'}, items)) : null;
 }

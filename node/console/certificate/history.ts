@@ -1,10 +1,12 @@
-// The card with a certificate's events, corrections, undone steps, attached notes and changes of names, newest first.
-import {Correction} from '../api/corrections';
+// The card with a certificate's events, corrections, undone steps and changes of names, newest first. Each entry has
+// the notes that it raised.
+import {Correction, correctionPage} from '../api/corrections';
 import {Cells, Row} from '../api/ledger';
 import {ForeignParty, NameChange} from '../api/office';
+import {Concern, concernText, concernTitle, withCompanies} from '../concerns/concern';
 import {certificateLink} from '../records/certificate_link';
 import {measurementIn, measurementText} from '../records/comparison';
-import {appliedDetails, appliedLabel, olderCorrections} from '../records/correction_status';
+import {appliedChanges, appliedLabel, failedProposal, olderCorrections} from '../records/correction_status';
 import {territoryName} from '../records/origins';
 import {Child, h, link} from '../ui/dom';
 import {card} from '../ui/layout';
@@ -34,7 +36,9 @@ function signer({participants, officers, companies, certificate}: Contents, step
 interface Entry {
   step: Partial<Row<'history'>&Cells<'officer'>>;
   label: string;
+  page?: string;  ///< the address to which the label links
   details?: Child;
+  notes?: Concern[];
   isUndone?: boolean;
   isAutomatic?: boolean;
 }
@@ -45,8 +49,46 @@ function correctionEntries(contents: Contents, correction: Correction): Entry[] 
   return [
     ...undone.filter((step) => !step.correction)
         .map((step) => ({step, label: historyLabel(step.event), isUndone: true})),
-    {step: {...proposer, by, cause, at}, label: appliedLabel(correction), details: appliedDetails(correction, contents)}
+    {
+      step: {...proposer, by, cause, at},
+      label: appliedLabel(correction),
+      page: correctionPage(correction.id),
+      details: appliedChanges(correction, contents)
+    }
   ];
+}
+
+function failedEntry(correction: Correction): Entry {
+  const {id, state, participant, rejected_by: by = participant, rejection: cause, ended, until} = correction;
+  const label = translate(state === 'refused' ? 'correct_alert_refused' : 'correct_alert_lapsed');
+  return {step: {by, cause, at: ended ?? until}, label, page: correctionPage(id)};
+}
+
+/// Adds each note to the newest entry of the party and the time that raised it. A note without one gets its own entry.
+function addNotes({assessment}: Contents, newestFirst: Entry[]): Entry[] {
+  const own: Entry[] = [];
+  for (const note of assessment.concerns.filter(({level}) => level === 'note')) {
+    const {party, at, source, values} = note;
+    const candidates = newestFirst.filter(
+        ({step}) => !source && at && step['by'] === party && Date.parse(String(step['at'])) === Date.parse(at));
+    const quoted = values['cause'] || values['message'];
+    const entry = candidates.find(({step}) => quoted && step['cause'] === quoted) ?? candidates[0];
+    if (entry)
+      (entry.notes ??= []).push(note);
+    else
+      own.push({step: {by: party, at}, label: concernTitle(note), notes: [note]});
+  }
+  return [...own, ...newestFirst];
+}
+
+/// Leaves out what the entry already quotes.
+function noteLine({participants, companies}: Contents, {cause}: Entry['step'], note: Concern): HTMLElement {
+  const {cause: reason, ...others} = note.values;
+  const shown = reason === cause ? {...note, values: others} : note;
+  const isQuoted = cause && note.values['message'] === cause;
+  return h(
+      'p', {class: 'note', 'data-concern': note.code},
+      isQuoted ? null : concernText(shown, withCompanies(participants, companies)));
 }
 
 function nameEntry({companies, officers}: Contents, change: NameChange): Entry {
@@ -84,22 +126,24 @@ function stepEntry({certificate, steps}: Contents, step: Row<'history'>): Entry 
   };
 }
 
-function entry(contents: Contents, {step, label, details, isUndone, isAutomatic}: Entry): HTMLElement {
+function entry(
+    contents: Contents, {step, label, page, details, notes = [], isUndone, isAutomatic}: Entry): HTMLElement {
   const {centicarats, cause, holder = ''} = step;
   // A side that is not connected has no part in closing a certificate.
   const other = step['event'] === 'cert.close' ? undefined : step['on_behalf_of'];
   const measured = measurementIn(step);
+  const who = isAutomatic ? translate('party_automatic') : step['by'] && signer(contents, step);
   return h(
-      'li', {class: isUndone && 'undone'}, h('b', {}, capitalized(label)),
+      'li', {class: isUndone && 'undone'}, h('b', {}, page ? link(page, capitalized(label)) : capitalized(label)),
       isUndone ? [' ', tag('waiting', translate('correct_undone'), 'back')] : null,
       centicarats ? h('p', {}, carats(centicarats)) : null, cause ? h('p', {}, h('q', {dir: 'auto'}, cause)) : null,
       measured ? h('p', {}, measurementText(measured)) : null, details,
-      h('small', {}, isAutomatic ? translate('party_automatic') : signer(contents, step)),
+      notes.map((note) => noteLine(contents, step, note)),
       other ? h('small', {},
                 translate(
                     'history_on_behalf', {who: territoryName(String(other), contents.participants), office: holder})) :
               null,
-      h('small', {}, h('time', {}, moment(step['at']))));
+      h('small', {}, who, who && step['at'] ? ' · ' : '', h('time', {}, moment(step['at']))));
 }
 
 export function historyCard(contents: Contents): HTMLElement {
@@ -121,11 +165,13 @@ export function historyCard(contents: Contents): HTMLElement {
         ({by, text, at}) => ({step: {by, cause: text, at}, label: translate('history_duplicate_answer')})),
     ...contents.attachedNotes.map(
         ({by, text, at}) => ({step: {by, cause: text, at}, label: translate('concern_title_note_attached')})),
+    ...failedProposal(corrections).map(failedEntry),
     ...contents.companies.changes(contents.certificate).map((change) => nameEntry(contents, change))
   ];
   const timeOf = ({step}: Entry) => Date.parse(String(step['at']));
   all.sort((one, other) => timeOf(one) - timeOf(other)).reverse();
-  return card(
-      translate('history'),
-      [h('ol', {class: 'pad log'}, all.map((one) => entry(contents, one))), olderCorrections(corrections)]);
+  return card(translate('history'), [
+    h('ol', {class: 'pad log'}, addNotes(contents, all).map((one) => entry(contents, one))),
+    olderCorrections(corrections)
+  ]);
 }

@@ -1,5 +1,5 @@
 // The card that shows the declared weight, seals and parcels beside those that the importer and its office stated.
-import {comparison, holdingStep, Measured, statedByOffice} from '../records/comparison';
+import {comparison, Measured, statedByOffice} from '../records/comparison';
 import {h} from '../ui/dom';
 import {card, padded} from '../ui/layout';
 import {carats, count, moment, translate} from '../words/words';
@@ -17,15 +17,9 @@ function earlierReport({at, centicarats, parcels, sealsIntact}: Measured): HTMLE
 }
 
 export function measurementsCard(contents: Contents): HTMLElement {
-  const {certificate, steps, earlierReports} = contents;
-  const hold = holdingStep(certificate, steps);
-  const office = statedByOffice(certificate, steps) ??
-      (hold?.['cause'] ? {missing: translate('compare_see_hold'), at: hold['at']} : undefined);
+  const {certificate, steps, earlierReports, tolerance} = contents;
   return card(translate('measurements_title'), [
-    comparison(certificate, office),
-    office?.missing ? h('footer', {id: 'hold-reason'}, h('b', {}, translate('hold_reason')), ' ',
-                        h('q', {dir: 'auto'}, hold?.['cause'])) :
-                      null,
+    comparison(certificate, tolerance, statedByOffice(certificate, steps)),
     earlierReports.length === 0 ? null :
                                   padded(
                                       h('div', {id: 'earlier-reports'}, h('h3', {}, translate('earlier_reports')),

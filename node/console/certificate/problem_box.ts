@@ -1,56 +1,56 @@
-// The panel with a certificate's open concerns, and the buttons that deal with them.
+// The one box that a certificate with an open stop or check has: the matter, who must act, and the buttons.
 import {Ledger} from '../api/ledger';
 import {recordList} from '../checking/border_check';
-import {Concern, concernTitle, withCompanies} from '../concerns/concern';
-import {concernPanel} from '../concerns/panel';
+import {Concern, concernText, concernTitle, Names, withCompanies} from '../concerns/concern';
+import {concernLine, levelTone, uncheckedLine} from '../concerns/panel';
 import {isCertificateId} from '../formats/codes';
-import {startEvent} from '../signing/event_workflow';
-import {Child, h} from '../ui/dom';
-import {openStep} from '../ui/step';
+import {proposalDetails} from '../records/correction_status';
+import {Child, h, link, withWholeIds} from '../ui/dom';
+import {alertBox} from '../ui/status';
 import {moment, translate} from '../words/words';
 
 import {Contents} from './contents';
-
-/// Returns the worst concern and the action that holds the goods, if that concern is a stop and the user can hold them.
-export function holdOffer({certificate, assessment: {concerns: [worst]}, actions: {actions}}: Contents) {
-  if (certificate['state'] === 'held') return undefined;
-  const hold = actions.find(({event}) => event === 'receipt.hold');
-  return worst?.level === 'stop' && hold ? {stop: worst, hold} : undefined;
-}
+import {remarkOf, responseButton} from './disagreements';
+import {openConcerns, stepsFooter} from './next_steps';
 
 /// Renders the facts that belong to a concern, but are not part of it.
-function detailOf({certificate, checked}: Contents, {code, source}: Concern): Child {
-  if (source) return null;
+function detailOf(ledger: Ledger, contents: Contents, concern: Concern, done: () => void): Child {
+  const {code, source, values} = concern;
+  const {certificate, checked, actions: {corrections}} = contents;
+  if (source)
+    return isCertificateId(source) ? h('p', {}, link(`/certificate/${source}`, translate('concerns_view_source'))) :
+                                     null;
   if (code === 'presented_twice') return recordList(checked ?? {});
-  if (code === 'disputed') return h('p', {}, translate('dispute_waiting'));
+  const proposal = code === 'correction_pending' && corrections?.pending.find(({id}) => id === values['correction']);
+  if (proposal) return proposalDetails(proposal, contents);
+  // The response to the worst concern is the main button.
+  const remark = concern !== openConcerns(contents)[0] && remarkOf(contents, concern);
+  if (remark) return h('p', {}, responseButton(ledger, remark, 'link', done));
   const {contest_responded: time, contest_response: response} = certificate;
   if (code !== 'contested' || !time) return null;
   return h('p', {}, translate('contest_responded', {time: moment(time)}), ' ', h('q', {dir: 'auto'}, response));
 }
 
-/// Returns true for an attached note that needs no check, and that the history shows. The history lacks the notes of a
-/// lost predecessor, and those that the tables do not have yet.
-function isOnlyHistory({attachedNotes}: Contents, {code, level, party, values}: Concern): boolean {
-  return code === 'note_attached' && level === 'note' &&
-      attachedNotes.some(({by, text}) => by === party && text === values['message']);
+function headline(concern: Concern, names: Names): HTMLElement {
+  const {code, level} = concern;
+  const title = withWholeIds(concernTitle(concern));
+  return h(
+      'div', {class: level, 'data-concern': code},
+      h('h2', {}, level === 'stop' ? [translate('concerns_heading_stop'), ': '] : null, title),
+      h('p', {}, withWholeIds(concernText(concern, names))));
 }
 
-/// Calls `done` once the goods are on hold.
-export function concernsCard(ledger: Ledger, contents: Contents, done: () => void): HTMLElement|null {
-  const {assessment, participants, companies} = contents;
-  const offer = holdOffer(contents);
-  const action = (concern: Concern): Child => {
-    const {source} = concern;
-    if (source && isCertificateId(source))
-      return h('a', {href: `/certificate/${source}`, class: 'btn noprint'}, translate('concerns_view_source'));
-    if (concern !== offer?.stop) return null;
-    const {hold} = offer;
-    const presets = {...hold, values: {...hold.values, cause: concernTitle(concern)}, hidden: ['number']};
-    const click = () => void startEvent(ledger, openStep(), hold.event, presets, done);
-    return h('button', {type: 'button', class: 'primary noprint', click}, translate('batch_hold'));
-  };
-  const concerns = assessment.concerns.filter((concern) => !isOnlyHistory(contents, concern));
-  return concernPanel(
-      {...assessment, concerns}, withCompanies(participants, companies),
-      {detail: (concern) => detailOf(contents, concern), action});
+/// Returns null if no stop or check is open. Calls `done` after the officer has responded to a trader.
+export function problemBox(ledger: Ledger, contents: Contents, buttons: Child, done: () => void): HTMLElement|null {
+  const [worst, ...others] = openConcerns(contents);
+  if (!worst) return null;
+  const names = withCompanies(contents.participants, contents.companies);
+  const detail = (concern: Concern) => detailOf(ledger, contents, concern, done);
+  const tone = levelTone(worst.level);
+  return h(
+      'section', {class: `card problem ${tone}`},
+      alertBox(
+          tone, headline(worst, names), detail(worst), others.map((one) => [concernLine(one, names), detail(one)]),
+          uncheckedLine(contents.assessment)),
+      stepsFooter(ledger, contents, buttons));
 }

@@ -39,14 +39,7 @@ export function withRecording(
     if (event === 'receipt.hold' && certificate['state'] === 'held')
       return {...action, label: translate('do_state_measurement')};
     if (event === 'receipt.confirm' && certificate['receipt_vouched_by'] === 'exporter_only')
-      return {
-        ...action,
-        required: ['cause'],
-        hidden: ['usd', 'receipt_date', 'late_cause'],
-        notice: translate('adoption_notice')
-      };
-    if (event === 'receipt.confirm' && certificate['presented_twice'])
-      return {...action, required: ['cause'], notice: translate('twice_cause')};
+      return {...action, hidden: ['usd', 'receipt_date', 'late_cause']};
     if (event === 'cert.amend_record')
       return {...action, values: withoutLineAmounts(values), notice: translate('amend_notice')};
     // The exporter attests the revision that the page shows.

@@ -143,7 +143,7 @@ export async function showChecked(
             verdict, comparisons(result), rescan, advice, report, contacts(result, verdict), receiptHint(result)),
         isAmended ? form : null, changeLists(changes, stated?.['revision'] ?? 1, known),
         await findings(ledger, assessment, verdict, known),
-        vouchingNotes(false, result['vouched_by'], result['receipt_vouched_by']), recordButton(ledger, result),
+        vouchingNotes(result['vouched_by'], result['receipt_vouched_by']), recordButton(ledger, result),
         isAmended ? null : form, signed, recordList(result) ?? history);
   };
   await draw(copy);

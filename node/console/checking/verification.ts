@@ -85,9 +85,10 @@ export function verifiedMark(
       translate('verified_details', {who: signers.join(', '), needed, time: moment(new Date(time).toISOString())});
   return [
     isAnotherNetwork(chainId) ? alertBox('attention', translate('trust_network')) : null,
-    h('b', {class: 'ok verified'}, icon('shield'), ' ', translate(headline)),
     h('details', {},
-      h('summary', {}, translate('verified_block', {count: count(signers.length), block: count(String(height))})),
+      h('summary', {class: 'verified'}, icon('shield'), ' ', translate(headline), ' ',
+        h('u', {}, translate('list_details'))),
+      h('small', {}, translate('verified_block', {count: count(signers.length), block: count(String(height))})),
       h('small', {}, details),
       h('small', {title: chainId}, translate('trust_fingerprint', {digits: chainId.slice(0, 16)}))),
     recoveryNotes(proven)

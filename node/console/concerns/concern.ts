@@ -35,6 +35,16 @@ export const notChecked: Assessment = {
   failed: true
 };
 
+/// Combines the assessments of several events that are signed together.
+export function mergedAssessment(all: Assessment[]): Assessment {
+  const rank = ({level}: Concern) => ['stop', 'check', 'note'].indexOf(level);
+  return {
+    concerns: all.flatMap(({concerns}) => concerns).sort((one, other) => rank(one) - rank(other)),
+    unchecked: [...new Set(all.flatMap(({unchecked}) => unchecked))],
+    failed: all.some(({failed}) => failed)
+  };
+}
+
 /// Returns the assessment in a response of the node, or `notChecked` if it has none, as for a malformed event.
 export function assessmentIn({concerns, unchecked = [], not_examined = []}: Partial<Assessment>): Assessment {
   return concerns ? {concerns, unchecked, not_examined} : notChecked;

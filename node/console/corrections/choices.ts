@@ -3,6 +3,7 @@ import {Blocked, choiceOf, choicePage, Offer, recordPage, Step} from '../api/cor
 import {refusalMessage, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {contactLink} from '../checking/verdict';
+import {nameButton, sides} from '../forms/name_form';
 import {correctionAdvice, withoutEventNames} from '../forms/refusals';
 import {Fields, hundredths} from '../proof/wire';
 import {differenceText, stepName} from '../records/correction_changes';
@@ -72,6 +73,14 @@ function choiceForm(subject: Subject): HTMLElement {
   });
 }
 
+/// Renders the buttons that change a name, which is not on the ledger and needs no signature.
+function nameButtons({ledger, certificate, names, record}: Subject): Child {
+  const done = () => navigate(recordPage(record));
+  const buttons =
+      certificate ? sides.flatMap((side) => nameButton(ledger, certificate, names.companies, side, done) ?? []) : [];
+  return buttons.length > 0 ? h('div', {class: 'card pad name-controls'}, buttons) : null;
+}
+
 /// Renders the published contact of the office that entered the step, or else another of its participant.
 function contactOf(contacts: Row<'contacts_offices'>[], {participant, step}: Blocked): Child {
   const own = contacts.filter((row) => row['participant'] === participant);
@@ -117,7 +126,7 @@ export async function showChoices(subject: Subject, page: HTMLElement, notice: C
       page, backLink(recordPage(record), translate('correct_back_to', {id})),
       pageHead(translate('correct_title'), {lead: translate('correct_lead')}),
       besideSummary(
-          subject, notice, openCorrections(corrections, names), choiceForm(subject),
+          subject, notice, openCorrections(corrections, names), choiceForm(subject), nameButtons(subject),
           obstacles(subject, translate('correct_other_office'), foreign, contacts),
           obstacles(
               subject, translate('correct_not_now'), corrections.blocked.filter((one) => !foreign.includes(one)))));

@@ -14,6 +14,7 @@ import {consigneeCard} from '../issuing/new_certificate';
 import {Fields} from '../proof/wire';
 import {changeButton} from '../records/correction_changes';
 import {appliedDetails, appliedLabel, openCorrections, signerText} from '../records/correction_status';
+import {consigneeWarning} from '../signing/consignee_check';
 import {reviewEvent} from '../signing/event_review';
 import {Child, h, replace} from '../ui/dom';
 import {Answers, FieldError, focusOn, formCard} from '../ui/fields';
@@ -184,11 +185,17 @@ class CorrectionForm {
     return button;
   }
 
-  private review(fields: Fields): Promise<void> {
+  /// Warns if the consignee's name and trader ID no longer seem to belong together.
+  private async consigneeWarnings(fields: Fields, {name}: ForeignParty): Promise<string[]> {
+    const named = await consigneeWarning(this.subject.ledger, {...this.offer.values, ...fields}, name);
+    const keepsName = name && !this.isChanged('consignee_name') && !this.isChanged('consignee_address');
+    return named.length === 0 && keepsName ? [translate('correct_name_kept', {name})] : named;
+  }
+
+  private async review(fields: Fields): Promise<void> {
     const {subject: {ledger, id}, offer: {event: action, values}} = this;
     const identity = Object.fromEntries(Object.entries(values).filter(([name]) => identifyingFields.includes(name)));
     const consignee = this.consignee();
-    const keepsName = consignee?.name && !this.isChanged('consignee_name') && !this.isChanged('consignee_address');
     // A write-off can be corrected only once, so its event does not count the earlier corrections.
     const seen = this.subject.writeOff ? {} : {corrections: values['corrections'] ?? 0};
     return reviewEvent(ledger, {action, ...identity, ...seen, ...fields}, {
@@ -198,7 +205,7 @@ class CorrectionForm {
       followUp: consignee && {certificate: {number: id, consignee}},
       content: consignee && consigneeCard(consignee),
       hasConsigneeName: Boolean(this.parts.typed()['consignee_name']),
-      warnings: keepsName ? [translate('correct_name_kept', {name: consignee.name})] : [],
+      warnings: consignee ? await this.consigneeWarnings(fields, consignee) : [],
       editButton: (change) => this.editButton(change),
       recover: (error, review) => this.recover(error, review)
     });

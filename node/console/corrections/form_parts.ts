@@ -114,7 +114,7 @@ export class FormParts {
 
   private parties(): HTMLElement {
     const {context, offer} = this;
-    const element = this.add(partiesSection(context, this.values, true));
+    const element = this.add(partiesSection(context, this.values, {asksExporter: true, isCorrection: true}));
     const control = (name: string) => element.querySelector(`[name=${name}]`) as HTMLInputElement;
     const [destination, trader] = [control('importer'), control('importer_trader')];
     for (const fixed of [destination, trader].filter(({name}) => !offer.fields.includes(name))) {

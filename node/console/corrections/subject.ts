@@ -1,4 +1,5 @@
 // The record that an officer is correcting, and the frame of the pages that do so.
+import {actionsOn} from '../api/actions';
 import {Side} from '../api/company_names';
 import {Corrections, isOfCertificate} from '../api/corrections';
 import {Ledger, Row} from '../api/ledger';
@@ -7,7 +8,6 @@ import {stateTag} from '../records/certificate_link';
 import {loadNames, Names} from '../records/correction_changes';
 import {partyName, signerText} from '../records/correction_status';
 import {loadWriteOff, writeOffCard} from '../records/write_offs';
-import {actionsOn} from '../signing/actions';
 import {Child, h} from '../ui/dom';
 import {card, facts} from '../ui/layout';
 import {capitalized, carats, historyLabel, moment, translate, translateCount} from '../words/words';

@@ -26,7 +26,7 @@ export function concernCards({concerns, names}: ChainOptions): Child {
   const whole = wholeAssessment(concerns);
   const heading = translate('chain_concerns');
   return [
-    concernPanel({...whole, failed: false}, names, {heading, action: recordsLine}),
+    concernPanel({...whole, failed: false}, names, {heading, detail: recordsLine}),
     whole.failed ? concernPanel(notChecked, names) : null,
   ];
 }

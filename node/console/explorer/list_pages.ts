@@ -11,7 +11,7 @@ import {blockTable, epochTable, eventList, eventPaging, neighbours, rowsPerPage}
 
 function showList(page: HTMLElement, title: TextKey, lead: TextKey, content: Child, paging?: Child): void {
   replace(
-      page, backLink('/explorer', translate('explorer_title')), pageHead(translate(title), {lead: translate(lead)}),
+      page, backLink('/explorer', translate('nav_explorer')), pageHead(translate(title), {lead: translate(lead)}),
       h('div', {class: 'card'}, content), paging);
 }
 

@@ -166,7 +166,7 @@ export function showOverview(context: Context, page: HTMLElement, below: Child):
     }
   };
   replace(
-      page, pageHead(translate('explorer_title'), {lead: translate('explorer_lead'), actions: [certificates, button]}),
+      page, pageHead(translate('nav_explorer'), {lead: translate('explorer_lead'), actions: [certificates, button]}),
       searchForm(), overview.elements, below);
   void poll();
 }

@@ -74,7 +74,7 @@ export async function showSearch(context: Context, page: HTMLElement): Promise<v
   const {ledger} = context;
   const text = new URLSearchParams(location.search).get('text')?.trim() ?? '';
   const show = (...results: Child[]) => replace(
-      page, backLink('/explorer', translate('explorer_title')), pageHead(translate('search_title')), searchForm(text),
+      page, backLink('/explorer', translate('nav_explorer')), pageHead(translate('search_title')), searchForm(text),
       results);
   if (!text) return show();
   const {number, meant} = certificateId(text);

@@ -40,7 +40,7 @@ export async function showSubject(context: Context, page: HTMLElement, kind: Sub
   ];
   const title = kind === 'participant' ? nameOf(id) : id;
   const show = (content: Child, actions?: Child, paging?: Child) => replace(
-      page, backLink('/explorer', translate('explorer_title')), pageHead(title, {lead, actions}),
+      page, backLink('/explorer', translate('nav_explorer')), pageHead(title, {lead, actions}),
       card(translate('events_title'), content), paging);
   if (isAbsent(events)) return show(forbiddenNote(context));
   const isSigner = kind === 'participant' || kind === 'office';

@@ -121,8 +121,7 @@ class FlowResults {
     if (isOriginGroup(origin)) return null;
     const unknown = link(flowsPath({...this.filters, origin: 'unknown'}), translate('flows_view_unknown'));
     return h(
-        'nav', {class: 'row related noprint', 'aria-label': translate('related_pages')},
-        origin ? stonesLink('origin', origin) : null,
+        'p', {class: 'row related noprint'}, origin ? stonesLink('origin', origin) : null,
         link(addressWith('/certificates', {mined_in: origin, exporter, importer}), translate('flows_certificates')),
         origin && origin !== 'unknown' ? unknown : null);
   }

@@ -10,7 +10,7 @@ import {Attachment, AttachmentSource, distinctAttachments} from '../documents/at
 import {carriesValue, kindOf} from '../proof/prices';
 import {EventKind, Field, Fields, Json, Schema} from '../proof/wire';
 import {Child, h} from '../ui/dom';
-import {FieldError, formCard} from '../ui/fields';
+import {FieldError, foldedFields, formCard, offerAnswer} from '../ui/fields';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
@@ -24,6 +24,8 @@ export interface Presets {
   values: Fields;
   hidden?: string[];            ///< JSON names of fields that are preset and not shown
   required?: string[];          ///< JSON names of optional fields that the user must fill in this time
+  missing?: string[];           ///< the fields that the node says the signer must still fill in
+  offers?: string[];            ///< usual answers for the field `cause`
   moreFields?: Field[];         ///< fields of another event in the same envelope, which the form also asks for
   label?: string;               ///< replaces the event's usual title
   notice?: string;              ///< an explanation to show above the fields
@@ -121,11 +123,12 @@ function contextOf(ledger: Ledger, event: string, current: () => Fields, hidden:
   return context;
 }
 
-/// Creates the optional inputs for some fields of an event, by JSON name, for use outside the event's own form.
-export function fieldInputs(ledger: Ledger, schema: Schema, kind: EventKind, names: string[]): Map<string, Input> {
+/// Creates the inputs for some fields of an event, by JSON name, for use outside the event's own form.
+export function fieldInputs(
+    ledger: Ledger, schema: Schema, kind: EventKind, names: string[], isRequired = false): Map<string, Input> {
   const context = contextOf(ledger, kind.name, () => ({}));
   const input = (field: Field) =>
-      valueInput(context, {field, scope: kind.name, name: field.name, preset: undefined, isRequired: false});
+      valueInput(context, {field, scope: kind.name, name: field.name, preset: undefined, isRequired});
   const fields = formFields(ledger, schema, kind).filter(({json}) => names.includes(json));
   return new Map(fields.map((field) => [field.json, input(field)]));
 }
@@ -146,14 +149,29 @@ export function prefilledInput(
   return {...input, read: (errors) => input.read(errors) ?? (field.kind === 'flag' ? false : '')};
 }
 
-/// This field is hidden unless the certificate's page or a refusal shows that the importer's bans allow an exception.
-const exceptionField = 'ban_exception';
+/// Returns true for a field that is hidden, unless the page or a refusal shows that the ledger needs it.
+function isOnRequest({name}: EventKind, {json}: Field): boolean {
+  return json === 'ban_exception' || (name === 'receipt.confirm' && json === 'cause');
+}
 
-function offerException(error: unknown, control: HTMLElement|undefined): FieldError|undefined {
-  if (!control || !(error instanceof Refusal) || error.reason !== 'IMPORTER_RULE' || error.field !== exceptionField)
-    return undefined;
+/// Returns true for a field that only a late entry needs, or the fingerprint of a file that few steps of a shipment
+/// cite.
+function isRare({name}: EventKind, {json, form}: Field): boolean {
+  if (!/^(cert|receipt|seizure|tech)\./.test(name)) return false;
+  const isDateOfStep = json === 'ship_date' || (json === 'receipt_date' && name !== 'receipt.record');
+  return isDateOfStep || json === 'late_cause' || form === 'digest';
+}
+
+/// Shows the field that a refusal asks for, and returns its error.
+function requestedField(error: unknown, controls: Record<string, HTMLElement|undefined>): FieldError|undefined {
+  if (!(error instanceof Refusal)) return undefined;
+  const isException = error.reason === 'IMPORTER_RULE' && error.field === 'ban_exception';
+  const needsCause = error.reason === 'ACKNOWLEDGEMENT_MISSING' || error.field === 'cause';
+  const control = isException ? controls['ban_exception'] : needsCause ? controls['cause'] : undefined;
+  if (!control) return undefined;
   control.closest('.field')?.removeAttribute('hidden');
-  return {control, message: translate('ban_exception_needed')};
+  return isException ? {control, message: translate('ban_exception_needed')} :
+                       {...fieldErrorOf(error, controls), control};
 }
 
 /// Only re-exports have source certificates, so shows the field "sources" only while the basis "reexport" is selected.
@@ -201,8 +219,8 @@ export function eventForm(
           (field): [Field, Input] => {
             const slot = {field, scope: kind.name, name: field.name, preset: values[field.json]};
             const input = inputFor(context, {...slot, isRequired: isRequired(kind, field, presets)}, partsOf);
-            input.element.hidden =
-                field.json === exceptionField && !slot.preset && !presets.required?.includes(field.json);
+            input.element.hidden = isOnRequest(kind, field) && !slot.preset && !presets.required?.includes(field.json);
+            if (field.json === 'cause') presets.offers?.forEach((answer) => offerAnswer(input.element, answer));
             return [field, input];
           });
   let inputs = inputsWith(presets.values);
@@ -213,6 +231,7 @@ export function eventForm(
     const replaced = inputs;
     inputs = inputsWith({...presets.values, ...earlier});
     inputs.forEach(([, input], at) => replaced[at]?.[1].element.replaceWith(input.element));
+    if (inputs.some(([field]) => isFolded(field) && earlier[field.json])) fold.open = true;
     followBasis(element, current);
   };
   const saved = new SavedInput(ledger, {...subjectOf(kind, presets), contents: {typed, restore}});
@@ -223,14 +242,19 @@ export function eventForm(
     if (errors.length > 0) return errors;
     const controls = Object.fromEntries(inputs.flatMap(([{json}, input]) => input.controls(json)));
     return done(form).then(
-        () => [],
-        (error: unknown) => [offerException(error, controls[exceptionField]) ?? fieldErrorOf(error, controls)]);
+        () => [], (error: unknown) => [requestedField(error, controls) ?? fieldErrorOf(error, controls)]);
   };
+  const isFolded = (field: Field) => isRare(kind, field) && !isRequired(kind, field, presets);
+  const rare = inputs.filter(([field]) => isFolded(field));
+  const fold = foldedFields(
+      'more_fields', rare.map(([, {element}]) => element),
+      rare.some(([{json, default: usual}]) => presets.values[json] && (!usual || presets.draft)));
   const content: Child = [
     presets.notice ? alertBox('attention', presets.notice) : null, presets.info ? h('p', {}, presets.info) : null,
     inputs.length === 0 && !presets.extra && !presets.documents ? h('p', {}, translate('nothing_to_fill_in')) : null,
-    inputs.map(([field, {element}]) => [element, isKeyProof(field) ? keyProofHelp(ledger, kind) : null]), presets.extra,
-    presets.documents?.element
+    inputs.filter(([field]) => !isFolded(field))
+        .map(([field, {element}]) => [element, isKeyProof(field) ? keyProofHelp(ledger, kind) : null]),
+    rare.length > 0 ? fold : null, presets.extra, presets.documents?.element
   ];
   const element = formCard(saved, content, translate('go_on'), submit, translate('check_follows'));
   element.classList.add('event');

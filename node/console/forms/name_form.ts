@@ -36,7 +36,7 @@ function editName(
   const address = h('textarea', {name: 'party_address', dir: 'auto', rows: 3}, known?.address);
   const reason = h('input', {name: 'party_reason', dir: 'auto', autocomplete: 'off'});
   const reasonField = field(translate('party_reason'), reason, {hint: translate('party_reason_hint')});
-  reasonField.hidden = !known || !companies.areFixed;
+  reasonField.hidden = !(isOwn ? known : companies.stored({number})) || !companies.areFixed;
   const saved = new SavedInput(ledger, {form: isOwn ? 'own_party' : 'foreign_party', about: number});
   const errorOf = (error: unknown): FieldError => {
     const controls: Record<string, HTMLElement> = {name, address, reason};

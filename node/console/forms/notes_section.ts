@@ -42,7 +42,9 @@ class NotesSection {
   private readonly problem = h('p', {class: 'error', role: 'alert'});
   private readonly form = h('div');
 
-  constructor(private readonly ledger: Ledger, private readonly about: string) {}
+  /// Unless `isAlwaysShown`, the card appears only if there is a note, or while the user writes one.
+  constructor(
+      private readonly ledger: Ledger, private readonly about: string, private readonly isAlwaysShown: boolean) {}
 
   async draw(): Promise<void> {
     const notes = await notesOn(this.ledger, this.about);
@@ -51,13 +53,15 @@ class NotesSection {
     const list = h('ul', {class: 'list notes'}, notes.map((note, at) => this.line(note, names, pictures[at])));
     const footer = h('div', {class: 'pad stack'}, h('small', {}, translate('notes_help')), this.form, this.problem);
     replace(this.element, card(translate('notes_title'), [list, footer]));
+    this.element.hidden = notes.length === 0 && !this.isAlwaysShown;
     const write = () => this.write();
     replace(this.form, h('button', {type: 'button', class: 'noprint', click: write}, translate('notes_write')));
   }
 
   /// Opens the form for a new note. The form exists only while the user writes, because a page with a form gets no live
   /// updates.
-  private write(): void {
+  write(): void {
+    this.element.hidden = false;
     const saved = new SavedInput(this.ledger, {form: 'note', about: this.about});
     const text = h('textarea', {name: 'note', rows: 3, 'aria-label': translate('notes_text')});
     const chosen = h('small');
@@ -96,16 +100,19 @@ class NotesSection {
   }
 }
 
-/// Renders the notes on the subject `about`, which is a certificate number or "key/" plus a public key. Returns null if
-/// the user may not use notes.
-export function notesSection(ledger: Ledger, about: string): HTMLElement|null {
-  if (!isOwnNodeOffice(ledger)) return null;
-  const place = new NotesSection(ledger, about);
+/// Renders the notes on the subject `about`, which is a certificate number or "key/" plus a public key. Returns
+/// undefined if the user may not use notes. The page must show `button`, unless the card `isAlwaysShown`.
+export function notesSection(
+    ledger: Ledger, about: string, isAlwaysShown = false): {element: HTMLElement, button: HTMLElement}|undefined {
+  if (!isOwnNodeOffice(ledger)) return undefined;
+  const place = new NotesSection(ledger, about, isAlwaysShown);
+  const {element} = place;
+  const button = h('button', {type: 'button', click: () => place.write()}, translate('notes_write'));
   const show = (): void =>
       void unlessRefused(place.draw(), 'refused')
           .then(
-              (refused) => refused && place.element.remove(),
-              (error: unknown) => replace(place.element, card(translate('notes_title'), loadFailure(error, show))));
+              (refused) => refused && [element, button].forEach((part) => part.remove()),
+              (error: unknown) => replace(element, card(translate('notes_title'), loadFailure(error, show))));
   show();
-  return place.element;
+  return {element, button};
 }

@@ -1,9 +1,12 @@
 // The parts of generated forms that concern the goods as they arrived.
 import {FieldSince} from 'generated/rules';
 
-import {Ledger} from '../api/ledger';
+import {loadCompanyNames} from '../api/company_names';
+import {Ledger, Row} from '../api/ledger';
 import {Fields, hundredths, Json} from '../proof/wire';
 import {areSealsIntact, comparison, statedByOffice} from '../records/comparison';
+import {Tolerance} from '../records/facts';
+import {h} from '../ui/dom';
 import {card} from '../ui/layout';
 import {translate} from '../words/words';
 
@@ -39,15 +42,33 @@ export function withoutMeasurements(event: string, presets: Presets): Presets {
   return {...presets, values, required: [...presets.required ?? [], 'carats', 'parcels']};
 }
 
+/// Returns the usual reasons for which an office confirms a receipt before the importing trader does.
+export function reasonsBeforeTrader(isEnrolled: boolean): string[] {
+  return [translate('cause_in_customs'), ...isEnrolled ? [] : [translate('cause_not_enrolled')]];
+}
+
+/// Makes the form of a receipt ask for the reason that the ledger needs, and says why it does.
+export function withRequiredCause(presets: Presets, certificate: Row<'certificates'>): Presets {
+  const asked = {...presets, required: [...presets.required ?? [], 'cause']};
+  if (certificate['receipt_vouched_by'] === 'exporter_only') return {...asked, notice: translate('adoption_notice')};
+  if (certificate['presented_twice']) return {...asked, notice: translate('twice_cause')};
+  return {
+    ...asked,
+    info: translate('cause_before_trader'),
+    offers: reasonsBeforeTrader(!!certificate['importer_trader'])
+  };
+}
+
 /// For an office's event on arrived goods, returns a function that renders the declared figures beside the importer's
 /// and the office's, which the typed event updates. Returns undefined for other events, and for an unknown certificate.
 export async function loadFigures(
     ledger: Ledger, event: string, number: Json|undefined): Promise<((typed: Fields) => HTMLElement)|undefined> {
   if (!comparingEvents.includes(event) || !number) return undefined;
   const query = {number: String(number), limit: 1};
-  const [[certificate], [parcel], steps] = await Promise.all([
+  const [[certificate], [parcel], steps, tolerance, companies] = await Promise.all([
     ledger.query('certificates', query), ledger.query('parcels', query),
-    ledger.query('history', {number: query.number, order: 'step'})
+    ledger.query('history', {number: query.number, order: 'step'}), Tolerance.load(ledger),
+    loadCompanyNames(ledger, [query])
   ]);
   if (!certificate) return undefined;
   const measured = (carats?: Json, parcels?: Json, seals?: Json) => ({
@@ -65,6 +86,9 @@ export async function loadFigures(
     const {centicarats = stated?.centicarats, parcels = stated?.parcels} = measured(typed['carats'], typed['parcels']);
     return {centicarats, parcels, sealsIntact: stated?.sealsIntact, held: stated?.held};
   };
-  return (typed) => card(
-             translate('figures_compared'), comparison({...certificate, seals: parcel?.['seals']}, byOffice(typed)));
+  const importer = companies.of(certificate, 'importer');
+  return (typed) => card(translate('figures_compared'), [
+           comparison({...certificate, seals: parcel?.['seals']}, tolerance, byOffice(typed)),
+           importer ? h('footer', {}, translate('details_importer'), ': ', h('b', {}, h('bdi', {}, importer))) : null
+         ]);
 }

@@ -11,8 +11,8 @@ import {day, language, languageChoices, loadTranslations, participantName, selec
 export type Navigation = [string, TextKey][];
 
 export const publicNavigation: Navigation = [
-  ['', 'nav_front'], ['figures', 'nav_figures'], ['flows', 'nav_flows'], ['measures', 'nav_measures'],
-  ['participants', 'nav_participants'], ['library', 'nav_library'], ['explorer', 'nav_explorer'], ['audit', 'nav_audit']
+  ['', 'check'], ['figures', 'nav_figures'], ['measures', 'nav_measures'], ['participants', 'nav_participants'],
+  ['library', 'nav_library'], ['audit', 'nav_audit'], ['more', 'nav_more']
 ];
 
 const product = 'Kimberlite';
@@ -74,51 +74,49 @@ function languageSelector(): HTMLElement {
 /// The participant that operates the node. It is kept, so that not every page requests it.
 let operator: Row<'participants'>|undefined;
 
-/// Names the node's operator in the footer's `sentence` and the header's `label`. Throws Refusal.
-async function showOperator(ledger: Ledger, sentence: HTMLElement, label: HTMLElement): Promise<void> {
+/// Names the node's operator in the header's `label`. Throws Refusal.
+async function showOperator(ledger: Ledger, label: HTMLElement): Promise<void> {
   const code = ledger.status.participant;
   if (operator?.['code'] !== code) [operator] = await ledger.query('participants', {code});
-  if (!operator) return;
-  const who = participantName(code, String(operator['name']));
-  replace(sentence, translate('operated_by', {who}));
-  replace(label, who);
+  if (operator) replace(label, participantName(code, String(operator['name'])));
 }
 
-function footer(ledger: Ledger, operatedBy: HTMLElement): HTMLElement {
+function footer(): HTMLElement {
   return h(
       'footer', {class: 'foot noprint'},
-      h('div', {class: 'wrap row'}, h('p', {}, operatedBy, ' ', translate('times_utc')),
-        h('p', {class: 'row end'}, ledger.hasDocuments ? link('/library', translate('nav_library')) : null,
-          link('/contacts', translate('nav_contacts')), link('/audit', translate('front_audit')))));
+      h('div', {class: 'wrap row'}, h('p', {}, translate('times_utc')),
+        h('a', {href: '/audit', class: 'end'}, translate('front_audit'))));
 }
 
-/// Inserts the header above `page`, and the footer below it. The link to the page `here` is marked as current.
-/// `account` holds the controls for signing in or out.
+/// Inserts the header above `page`, and the footer below it. The link to the page `here` is marked as current, or
+/// else the link to More if `isInIndex`. `account` holds the controls for signing in or out.
 export function addFrame(
     ledger: Ledger, page: HTMLElement,
-    {navigation, here, account, search}: {navigation: Navigation, here: string, account: Child, search?: Child}): void {
+    {navigation, here, isInIndex, account, search}:
+        {navigation: Navigation, here: string, isInIndex?: boolean|undefined, account: Child, search?: Child}): void {
   if (!page.isConnected) return;  // the user has navigated elsewhere
-  const [operatedBy, government] = [h('span'), h('small', {class: 'government'})];
+  const government = h('small', {class: 'government'});
   // The frame is complete enough without the name, and the page itself reports a node that does not respond.
-  showOperator(ledger, operatedBy, government).catch(() => undefined);
+  showOperator(ledger, government).catch(() => undefined);
   const toggle = () => opener.setAttribute('aria-expanded', String(frame.classList.toggle('open')));
   const opener: HTMLElement =
       h('button', {type: 'button', class: 'phone end', 'aria-expanded': 'false', click: toggle}, icon('menu'),
         translate('menu'));
-  const links =
-      navigation.filter(([path]) => path !== 'library' || ledger.hasDocuments)
-          .map(([path, text]) => h('a', {href: `/${path}`, 'aria-current': path === here && 'page'}, translate(text)));
-  const frame: HTMLElement =
-      h('header', {class: 'frame'},
-        h('button', {type: 'button', class: 'sr', click: () => page.focus()}, translate('skip')),
-        h('div', {class: 'top'},
-          h('div', {class: 'wrap row'}, h('a', {href: '/', class: 'logo'}, icon('logo'), product),
-            h('small', {class: 'desktop'}, ledger.status.network_name), government, opener,
-            h('div', {class: 'account row end'}, languageSelector(), account))),
-        h('nav', {class: 'nav', 'aria-label': translate('menu')}, h('div', {class: 'wrap row'}, links, search)),
-        banners(ledger));
+  const current = isInIndex && navigation.every(([path]) => path !== here) ? 'more' : here;
+  const links = navigation.filter(([path]) => path !== 'library' || ledger.hasDocuments)
+                    .map(
+                        ([path, text]) =>
+                            h('a', {href: `/${path}`, 'aria-current': path === current && 'page'}, translate(text)));
+  const frame: HTMLElement = h(
+      'header', {class: 'frame'},
+      h('button', {type: 'button', class: 'sr', click: () => page.focus()}, translate('skip')),
+      h('div', {class: 'top'},
+        h('div', {class: 'wrap row'}, h('a', {href: '/', class: 'logo'}, icon('logo'), product), government, opener,
+          h('div', {class: 'account row end'}, languageSelector(), link('/contacts', translate('nav_help')), account))),
+      h('nav', {class: 'nav', 'aria-label': translate('menu')}, h('div', {class: 'wrap row'}, links, search)),
+      banners(ledger));
   document.querySelector('header.frame')?.remove();
   document.querySelector('.foot')?.remove();
   document.body.prepend(frame);
-  page.after(footer(ledger, operatedBy));
+  page.after(footer());
 }

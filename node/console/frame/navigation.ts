@@ -5,30 +5,28 @@ import {count} from '../words/words';
 
 import {Navigation, publicNavigation, setTitlePrefix} from './header';
 
-const officer: Navigation = [
-  ['today', 'nav_queue'], ['certificates', 'nav_certificates'], ['stock', 'nav_stock'], ['traders', 'nav_traders'],
-  ['reports', 'nav_reports'], ['scheme', 'nav_scheme'], ['', 'nav_front'], ['explorer', 'nav_explorer']
-];
-
+const queue: Navigation = [['today', 'nav_queue']];
+const office: Navigation =
+    [...queue, ['certificates', 'nav_certificates'], ['stock', 'nav_stock'], ['traders', 'nav_traders']];
 const administrator: Navigation = [['people', 'nav_people'], ['activity', 'nav_activity'], ['privacy', 'nav_privacy']];
+const verify: Navigation = [['', 'check']];
+const more: Navigation = [['more', 'nav_more']];
 
 /// The navigation by kind of key.
 const navigations: Record<string, Navigation> = {
-  body: officer,
+  body: [...office, ...verify, ...more],
   // One line has no space for the front page, to which the logo leads too.
-  root: [...officer.filter(([path]) => path), ...administrator],
+  root: [...office, ...administrator, ...more],
   administrator,
-  trader: [['my', 'nav_my'], ['stock', 'nav_my_stock'], ['', 'nav_front'], ['company', 'nav_company']],
+  trader: [['my', 'nav_my'], ['stock', 'nav_my_stock'], ...verify, ['company', 'nav_company'], ...more],
   observer: [
-    ['today', 'nav_queue'], ['certificates', 'nav_certificates'], ['indicators', 'nav_indicators'],
-    ['figures', 'nav_figures'], ['flows', 'nav_flows'], ['scheme', 'nav_scheme'], ['library', 'nav_library'],
-    ['explorer', 'nav_explorer'], ['audit', 'nav_audit']
+    ...queue, ['certificates', 'nav_certificates'], ['indicators', 'nav_indicators'], ['figures', 'nav_figures'],
+    ['audit', 'nav_audit'], ...more
   ],
 };
 
 /// The navigation of delegates and other keys that do not handle goods.
-const otherNavigation: Navigation =
-    [['today', 'nav_queue'], ['scheme', 'nav_scheme'], ['reports', 'nav_reports'], ...publicNavigation];
+const otherNavigation: Navigation = [...queue, ['scheme', 'nav_scheme'], ...verify, ...more];
 
 export function navigationOf(key: Holder|undefined): Navigation {
   return key ? navigations[key.kind] ?? otherNavigation : publicNavigation;

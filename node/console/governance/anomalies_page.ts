@@ -11,7 +11,6 @@ import {alertBox} from '../ui/status';
 import {capitalized, translate, translateName} from '../words/words';
 
 import {Context} from './context';
-import {relatedPages} from './lists';
 import {currentSelection, selectionForm, tradeYears} from './selection';
 
 export async function showAnomaliesPage(context: Context, page: HTMLElement): Promise<void> {
@@ -38,8 +37,7 @@ export async function showAnomaliesPage(context: Context, page: HTMLElement): Pr
   // An anomaly, such as a late correction, can arise before the year has any trade.
   const years = [ledger.status.ledger_time.slice(0, 4), ...await tradeYears(context)];
   replace(
-      page, pageHead(translate('nav_indicators'), {lead: translate('odd_text')}), relatedPages(context, 'indicators'),
-      selectionForm(context, years, draw),
+      page, pageHead(translate('nav_indicators'), {lead: translate('odd_text')}), selectionForm(context, years, draw),
       isConfidential(ledger) ? alertBox('progress', translate('odd_confidential')) : null,
       card(translate('odd_title'), place, tables));
   await draw();

@@ -6,7 +6,7 @@ import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
 import {Context, deniedText, seesOnlyOwnTrade} from './context';
-import {ListTab, relatedPages, tabBar, tabOf} from './lists';
+import {ListTab, tabBar, tabOf} from './lists';
 import {PublishedCharts} from './published_charts';
 import {currentSelection, selectionForm, tradeYears} from './selection';
 import {TradeCharts} from './trade_charts';
@@ -66,8 +66,8 @@ export async function showStatistics(context: Context, page: HTMLElement): Promi
     if (location.search === address) replace(place, content);  // otherwise the selection changed during the requests
   };
   replace(
-      page, pageHead(translate('nav_figures'), {lead: source.lead}), relatedPages(context, 'figures'),
-      ledgerYears ? tabPlace : null, selectionForm(context, source.years, draw), place,
+      page, pageHead(translate('nav_figures'), {lead: source.lead}), ledgerYears ? tabPlace : null,
+      selectionForm(context, source.years, draw), place,
       ledgerYears ? null : card(translate('figures_records'), emptyState(deniedText(context))));
   await draw();
 }

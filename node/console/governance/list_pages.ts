@@ -1,4 +1,4 @@
-// The pages Decisions, Reports, Measures and Participants.
+// The pages Decisions, Measures and Participants, and those under /reports.
 import {h, replace} from '../ui/dom';
 import {pageHead} from '../ui/layout';
 import {translate} from '../words/words';
@@ -6,7 +6,7 @@ import {translate} from '../words/words';
 import {Context} from './context';
 import {decisionTabs, measureLists} from './decision_lists';
 import {proposeButton} from './event_forms';
-import {listCards, relatedPages, tabBar, tabOf} from './lists';
+import {listCards, tabBar, tabOf} from './lists';
 import {membershipOverview} from './membership_overview';
 import {membershipTabs} from './participant_lists';
 import {reportTabs} from './report_lists';
@@ -17,7 +17,7 @@ export async function showDecisions(context: Context, page: HTMLElement, tabId?:
   const actions = proposeButton(context);
   replace(
       page, pageHead(translate('nav_scheme'), {lead: translate('scheme_text'), actions}),
-      relatedPages(context, 'scheme'), tabBar('/scheme', decisionTabs, tab), await listCards(context, tab.lists));
+      tabBar('/scheme', decisionTabs, tab), await listCards(context, tab.lists));
 }
 
 export async function showReportLists(context: Context, page: HTMLElement, tabId?: string): Promise<void> {
@@ -27,16 +27,16 @@ export async function showReportLists(context: Context, page: HTMLElement, tabId
   const importsStatistics = tab.id === 'statistics' && context.signer.offered(['stats.trade']).length > 0;
   const actions = importsStatistics ? h('a', {href: '/import', class: 'btn'}, translate('import_statistics')) : null;
   // An office cannot sign reports, and should not have to guess why it sees no button.
-  const lead = translate(key?.kind === 'body' ? 'reports_lead_office' : 'reports_lead');
-  replace(
-      page, pageHead(translate('nav_reports'), {lead, actions}), relatedPages(context, 'reports'),
-      tabBar('/reports', reportTabs, tab), await listCards(context, tab.lists, ownParticipant));
+  const events = tab.lists.flatMap((list) => list.events ?? []);
+  const needsOtherKey = key?.kind === 'body' && events.length > 0 && context.signer.offered(events).length === 0;
+  const lead = needsOtherKey ? translate('reports_lead_office') : null;
+  replace(page, pageHead(translate(tab.title), {lead, actions}), await listCards(context, tab.lists, ownParticipant));
 }
 
 export async function showMeasureLists(context: Context, page: HTMLElement): Promise<void> {
   replace(
       page, pageHead(translate('nav_measures'), {lead: translate('measures_lead'), actions: proposeButton(context)}),
-      relatedPages(context, 'measures'), await listCards(context, measureLists));
+      await listCards(context, measureLists));
 }
 
 export async function showMembership(context: Context, page: HTMLElement, tabId?: string): Promise<void> {
@@ -48,5 +48,5 @@ export async function showMembership(context: Context, page: HTMLElement, tabId?
         lead: translate('participants_lead'),
         actions: h('a', {href: '/contacts', class: 'btn'}, translate('nav_contacts'))
       }),
-      relatedPages(context, 'participants'), tabBar('/participants', membershipTabs, tab), content);
+      tabBar('/participants', membershipTabs, tab), content);
 }

@@ -1,10 +1,9 @@
 // Pages that consist of lists of records. Each list carries the buttons that create its records.
 import {BoundedQuery, SmallTable} from '../api/bounded_queries';
 import {AnyTable, ColumnName, Query, Row, Table, TableName, tablePage, UrlQuery, withQuery} from '../api/ledger';
-import {navigationOf} from '../frame/navigation';
 import {csvButton} from '../tables/table_view';
 import {choiceInAddress} from '../ui/address';
-import {Child, h, link, replace} from '../ui/dom';
+import {Child, h, replace} from '../ui/dom';
 import {loadFailure} from '../ui/failures';
 import {card, emptyState, tabs} from '../ui/layout';
 import {navigate} from '../ui/router';
@@ -13,7 +12,7 @@ import {TextKey, translate} from '../words/words';
 
 import {ListColumn} from './cells';
 import {Context, deniedText, isForbidden} from './context';
-import {draftChooser, eventButtons} from './event_forms';
+import {eventButtons} from './event_forms';
 
 type WithEmptyText<Key> = Key extends `list_${infer Name}_empty` ? Name : never;
 
@@ -126,26 +125,4 @@ export function tabBar(path: string, all: ListTab[], current: ListTab, selection
       ({id, title}) =>
           ({address: withQuery(path, {list: id, ...selection}), text: translate(title), isCurrent: id === current.id}));
   return h('div', {class: 'page-tabs noprint'}, tabs(translate('page_sections'), links));
-}
-
-const governancePages: [string, TextKey][] = [
-  ['scheme', 'nav_scheme'], ['reports', 'nav_reports'], ['measures', 'nav_measures'],
-  ['participants', 'nav_participants'], ['reviews', 'nav_reviews'], ['figures', 'nav_figures'],
-  ['flows', 'flows_title'], ['certificates', 'nav_certificates'], ['indicators', 'nav_indicators'],
-  ['library', 'nav_library']
-];
-
-/// Renders links to the governance pages that the role's navigation lacks, apart from the page `here`. A key that signs
-/// also gets its own page, and the control that opens a draft file.
-export function relatedPages(context: Context, here: string): HTMLElement {
-  const {key} = context.ledger;
-  const shown = [here, ...navigationOf(key).map(([path]) => path), context.ledger.hasDocuments ? '' : 'library'];
-  const links =
-      governancePages.filter(([path]) => !shown.includes(path)).map(([path,
-                                                                      text]) => link(`/${path}`, translate(text)));
-  const signs = key && key.kind !== 'trader' && context.isParty(key.party);
-  if (signs) links.push(link(`/participant/${key.party}?list=keys`, translate('own_settings')));
-  return h(
-      'nav', {class: 'row related noprint', 'aria-label': translate('related_pages')}, links,
-      signs ? draftChooser(context) : null);
 }

@@ -16,6 +16,6 @@ export async function networkCards(context: Context): Promise<HTMLElement[]> {
 /// Shows only the lists, as the page below the form for one of their events.
 export async function showNetwork(context: Context, page: HTMLElement): Promise<void> {
   replace(
-      page, backLink('/explorer', translate('explorer_title')), pageHead(translate('network_lists_title')),
+      page, backLink('/explorer', translate('nav_explorer')), pageHead(translate('network_lists_title')),
       await networkCards(context));
 }

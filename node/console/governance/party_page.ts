@@ -9,7 +9,7 @@ import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, facts, padded, pageHead} from '../ui/layout';
 import {alertBox, tag} from '../ui/status';
 import {Column, dataTable} from '../ui/table';
-import {capitalized, carats, day, translate, translateCount, translateName} from '../words/words';
+import {capitalized, carats, count, day, translate, translateCount, translateName} from '../words/words';
 
 import {labelOf, partyLink} from './cells';
 import {Context, seesOnlyOwnTrade} from './context';
@@ -139,6 +139,13 @@ async function participantOverview(context: Context, participant: Row<'participa
   ];
 }
 
+/// Links to recent signatures by the root key, which should normally stay locked away.
+async function rootKeyUses({ledger}: Context, participant: string): Promise<Child> {
+  const {rows} = await unlessForbidden(ledger.sums('root_key_uses', {participant})) ?? {};
+  const text = translate('root_key_uses', {count: count(rows)});
+  return rows ? h('p', {}, link(tablePage('root_key_uses', {participant}), text)) : null;
+}
+
 function tabsOf(participant: Row<'participants'>|undefined): ListTab[] {
   if (!participant) return partyTabs.slice(0, 2);
   return isUnconnected(participant) ? partyTabs.slice(0, 1) : partyTabs;
@@ -164,5 +171,6 @@ export async function showParty(context: Context, page: HTMLElement, code: strin
   replace(
       page, back,
       pageHead(context.nameOf(code), {status, actions: isOwn ? eventButtons(context, leavingEvents) : null}),
-      all.length > 1 ? tabBar(`/participant/${code}`, all, tab) : null, content);
+      all.length > 1 ? tabBar(`/participant/${code}`, all, tab) : null,
+      tab.id === 'keys' && isOwn ? await rootKeyUses(context, code) : null, content);
 }

@@ -17,18 +17,22 @@ export interface Place {
   show: (context: Context, page: HTMLElement) => Promise<void>;
 }
 
+/// Without a `pageTitle`, each tab is a page of its own.
 function tabPlaces(
-    path: string, title: TextKey, all: ListTab[],
+    path: string, pageTitle: TextKey|undefined, all: ListTab[],
     show: (context: Context, page: HTMLElement, tabId: string) => Promise<void>): Place[] {
-  return all.map(
-      ({id, lists}) =>
-          ({address: `${path}?list=${id}`, title, lists, show: (context, page) => show(context, page, id)}));
+  return all.map(({id, title, lists}) => ({
+                   address: `${path}?list=${id}`,
+                   title: pageTitle ?? title,
+                   lists,
+                   show: (context, page) => show(context, page, id)
+                 }));
 }
 
 const decisions = tabPlaces('/scheme', 'nav_scheme', decisionTabs, showDecisions);
 const sharedPlaces: Place[] = [
   ...decisions,
-  ...tabPlaces('/reports', 'nav_reports', reportTabs, showReportLists),
+  ...tabPlaces('/reports', undefined, reportTabs, showReportLists),
   ...tabPlaces('/participants', 'nav_participants', membershipTabs, showMembership),
   {address: '/measures', title: 'nav_measures', lists: measureLists, show: showMeasureLists},
   {address: '/explorer', title: 'nav_explorer', lists: networkLists, show: showNetwork},

@@ -77,6 +77,8 @@ export class RecordFields {
   }
 
   private label({json, kind}: Field): string {
+    // In a report, this field has whatever the reporter found.
+    if (json === 'goods' && this.kind === 'incident') return translate('inspection_finding');
     // The field "proven" of a total means something else than that of a key.
     if (json !== 'proven' || this.kind === 'key') return labelOf(json);
     return translate(kind === 'time' ? 'record_sum_proven_on' : 'record_sum_proven');
@@ -87,7 +89,7 @@ export class RecordFields {
     if (!Array.isArray(value)) return card(labelOf(field.json), this.facts(fields, value));
     const columns =
         fields.filter(({json}) => value.some((entry) => json in entry)).map((one) => ({
-                                                                              label: labelOf(one.json),
+                                                                              label: this.label(one),
                                                                               isNumber: one.kind === 'hundredths',
                                                                               cell: (entry: Fields) =>
                                                                                   this.value(one, entry[one.json])

@@ -1,5 +1,6 @@
 // The page of any ledger record, such as a motion, measure, meeting or report. It shows the record from a verified
 // proof, and offers the events that act on it.
+import {actionsOn} from '../api/actions';
 import {awaitedApproval, endedWithRootKey} from '../api/key_status';
 import {Ledger, Row, tablePage, unlessForbidden, unlessRefused} from '../api/ledger';
 import {optional} from '../api/optional_data';
@@ -15,9 +16,10 @@ import {loadNames} from '../records/correction_changes';
 import {appliedCard, openCorrections} from '../records/correction_status';
 import {eventTable} from '../records/event_table';
 import {stonesLink, stonesPath} from '../records/flow_links';
+import {incidentDuties} from '../records/incidents';
 import {withOriginNames} from '../records/origins';
 import {lotWriteOffsCard} from '../records/write_offs';
-import {actionButtons, Actions, actionsOn, correctionLink} from '../signing/actions';
+import {actionButtons, Actions, correctionLink} from '../signing/actions';
 import {propose} from '../signing/event_workflow';
 import {unpublishedFindings} from '../signing/unpublished_texts';
 import {standingIn, statusText} from '../tables/table_cells';
@@ -26,7 +28,7 @@ import {backLink, card, emptyState, facts, padded, pageHead} from '../ui/layout'
 import {alertBox} from '../ui/status';
 import {openStep} from '../ui/step';
 import {dataTable} from '../ui/table';
-import {actionLabel, capitalized, day, moment, optionalText, TextKey, translate} from '../words/words';
+import {actionLabel, capitalized, day, dutyInstruction, moment, optionalText, TextKey, translate} from '../words/words';
 
 import {labelOf, statusTag, subjectText} from './cells';
 import {Context, isForbidden} from './context';
@@ -161,6 +163,14 @@ async function licenceNotice(ledger: Ledger, note: Fields): Promise<Child> {
   return alertBox('attention', [text, ' ', link(`/record/licence/${id}`, h('bdi', {}, id))]);
 }
 
+/// Says whose root key must still sign the report of a false or duplicate certificate.
+async function incidentNotice({ledger, nameOf}: Context, number: string): Promise<Child> {
+  const line = ({participant, duty_id: duty}: Row<'today'>) =>
+      h('p', {}, translate('next_other', {who: nameOf(String(participant)), what: dutyInstruction(String(duty))}));
+  const duties = await incidentDuties(ledger, number);
+  return duties.length > 0 ? alertBox('attention', duties.map(line)) : null;
+}
+
 /// Renders the links that lead forward from a licence and its area, or from each of a participant's closed areas.
 function onwardLinks(kind: string, id: string, {participant, area, closures = []}: Fields): Child {
   if (kind !== 'licence' && kind !== 'closed-areas') return null;
@@ -233,16 +243,17 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   if (!proven) return;
   const [schema, {chainId}] = await Promise.all([ledger.schema(), genesisOf(ledger)]);
   const {record} = proven;
-  const notes = kind === 'key' ? notesSection(ledger, key) : null;
+  const notes = kind === 'key' ? notesSection(ledger, key, true)?.element : null;
   if (!record) return showAbsence(context, page, kind, id, translate('no_such_record'), notes);
   const message = schema.records.find(({prefix}) => prefix === key || prefix === `${kind}/`)?.message ?? '';
   const state = kind === 'key' && await endedWithRootKey(ledger, record) ? 'revoked' : stateOf(ledger, kind, record);
   const possible: Actions = ledger.key || record['proposals'] ? await actionsOn(ledger, key) : {next: [], actions: []};
   const {corrections} = possible;
-  const [names, actions, ofNote, ofTotal, sections, writeOffs, ofMotion] = await Promise.all([
+  const [names, actions, ofNote, ofIncident, ofTotal, sections, writeOffs, ofMotion] = await Promise.all([
     corrections && loadNames(ledger),
     kind === 'ban' ? banActions(context, record) : actionsOf(context, kind, id, possible),
     kind === 'trade-note' ? licenceNotice(ledger, record) : null,
+    kind === 'incident' ? incidentNotice(context, id) : null,
     kind === 'proven-total' ? uncheckedNotice(ledger, record) : null,
     kind === 'annual-report' ? sectionsCard(ledger, key, record) : null,
     kind === 'lot' ? lotWriteOffsCard(ledger, id) : null,
@@ -257,7 +268,7 @@ export async function showLedgerRecord(context: Context, page: HTMLElement, key:
   replace(
       page, backTo(context, kind, record), pageHead(titleOf(context, kind, id, record), head),
       onwardLinks(kind, id, record), state === 'revoked' ? null : notice(ledger, kind, record),
-      names && openCorrections(corrections, names), ofNote, ofTotal, ofMotion,
+      names && openCorrections(corrections, names), ofNote, ofIncident, ofTotal, ofMotion,
       kind === 'review' ? unpublishedFindings(ledger, schema, record) : null,
       new RecordFields(context, schema, key).cards(message, record), sections, writeOffs,
       names && appliedCard(corrections, names), notes,

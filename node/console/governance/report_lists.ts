@@ -1,4 +1,4 @@
-// The lists of the page Reports.
+// The lists of the pages under /reports.
 import {Correction} from '../api/corrections';
 import {ColumnName, Row} from '../api/ledger';
 import {certificateLink} from '../records/certificate_link';
@@ -227,7 +227,7 @@ const technicalCertificates = listOf('technical', {
 export const reportTabs: ListTab[] = [
   {id: 'statistics', title: 'tab_statistics', lists: [reportsDue, statistics, statisticsQueries]},
   {id: 'annual', title: 'list_annual_reports', lists: [annualReports]},
-  {id: 'reviews', title: 'tab_reviews', lists: [reviews, recommendations]},
+  {id: 'reviews', title: 'nav_reviews', lists: [reviews, recommendations]},
   {id: 'compliance', title: 'tab_compliance', lists: [indications, plans]},
   {id: 'corrections', title: 'list_corrections', lists: [corrections]},
   {id: 'enforcement', title: 'tab_enforcement', lists: [incidents, convictions, technicalCertificates]},

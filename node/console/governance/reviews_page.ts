@@ -8,7 +8,7 @@ import {capitalized, count, translate, translateName} from '../words/words';
 
 import {headlineFigures, labelOf} from './cells';
 import {Context} from './context';
-import {List, listCards, relatedPages} from './lists';
+import {List, listCards} from './lists';
 import {publicRecommendations, publicReviews, recommendations, recommendationStates, reviews, visits, visitState} from './review_lists';
 import {currentSelection, selectionForm} from './selection';
 
@@ -69,7 +69,7 @@ export async function showReviewsPage(context: Context, page: HTMLElement): Prom
     if (location.search === address) replace(place, content);  // otherwise the selection changed during the requests
   };
   replace(
-      page, pageHead(translate('nav_reviews'), {lead: translate('reviews_lead')}), relatedPages(context, 'reviews'),
+      page, pageHead(translate('nav_reviews'), {lead: translate('reviews_lead')}),
       visited && visitTotals(visited, round), selectionForm(context, undefined, draw), place);
   await draw();
 }

@@ -4,6 +4,7 @@ import {Cell, Ledger, Row} from '../api/ledger';
 import {isOwnOfficer, isOwnTrader} from '../api/office';
 import {amountOf} from '../proof/decode';
 import {lostRevisionNote} from '../records/applications';
+import {Tolerance} from '../records/facts';
 import {Child, link} from '../ui/dom';
 import {translate} from '../words/words';
 
@@ -11,7 +12,8 @@ import {enclosuresCard} from './enclosures_card';
 import {recordedInspections} from './inspection_card';
 
 /// Returns null if the certificate has no application that the user can see. Throws Refusal.
-export async function applicationCards(ledger: Ledger, certificate: Row<'certificates'>): Promise<Child> {
+export async function applicationCards(
+    ledger: Ledger, certificate: Row<'certificates'>, tolerance: Tolerance): Promise<Child> {
   const {number, exporter, weight_centicarats: weight, value_cents: value, parcels = ''} = certificate;
   if (exporter !== ledger.status.participant || !(isOwnOfficer(ledger) || isOwnTrader(ledger))) return null;
   const application = await approvedApplication(ledger, String(number));
@@ -21,6 +23,8 @@ export async function applicationCards(ledger: Ledger, certificate: Row<'certifi
   return [
     lostRevisionNote(application),
     enclosuresCard(application, ledger, link(`/application/${id}`, translate('application_title', {id}))),
-    recordedInspections(application, {carats: decimal(weight), usd: decimal(value), parcels}, 'inspection_certified')
+    recordedInspections(
+        application, {figures: {carats: decimal(weight), usd: decimal(value), parcels}, tolerance},
+        'inspection_certified')
   ];
 }

@@ -6,6 +6,7 @@ import {fieldErrorOf} from '../forms/refusals';
 import {Fields} from '../proof/wire';
 import {nextNumber} from '../records/next_number';
 import {Allocation, refusalWith} from '../signing/allocation';
+import {consigneeWarning} from '../signing/consignee_check';
 import {reviewEvent} from '../signing/event_review';
 import {completeWithMove} from '../signing/write_off_move';
 import {h} from '../ui/dom';
@@ -20,7 +21,7 @@ import {certificateForm, formValues} from './certificate_form';
 import {entriesOf, textOf} from './controls';
 import {attachmentWarnings} from './enclosures_card';
 import {FormContext} from './form_context';
-import {inspectionCard, inspectionDiffers, inspectionWarnings, recordedInspections} from './inspection_card';
+import {inspectionCard, inspectionDiffers, inspectionWarnings, recordedInspections, Reference} from './inspection_card';
 import {InspectionSection, inspectionSection} from './inspection_section';
 import {consigneeCard, openIssued} from './new_certificate';
 import {numberAndDates, numberSection} from './number_section';
@@ -29,6 +30,7 @@ export interface ApplicationCheck {
   event: Fields;                  ///< the applied fields, with those that the node fills in
   problem: FieldError|undefined;  ///< why the ledger would refuse the certificate
   warnings: string[];
+  notes: string[];
   assessment: Assessment;
   allocation: Allocation|undefined;
 }
@@ -75,17 +77,22 @@ export async function checkApplication(context: FormContext, application: Applic
     allocation: completed?.allocation,
     assessment: completed?.assessment ?? notChecked,
     problem: completed?.refusal && fieldErrorOf(refusalWith(completed.refusal, completed.allocation), {}),
-    warnings: completed?.warnings.map(({text}) => text) ?? []
+    warnings: [
+      ...await consigneeWarning(context.ledger, event, application.consignee.name),
+      ...completed?.warnings.map(({text}) => text) ?? []
+    ],
+    notes: completed?.notes.map(({text}) => text) ?? []
   };
 }
 
-/// Returns the review's card for an inspection. If that differs from `event`, the officer must confirm it to sign.
-function inspectionReview(inspection: Inspection, event: Fields) {
-  const differs = inspectionDiffers(inspection, event);
+/// Returns the review's card for an inspection. If that differs from the certificate, the officer must confirm it to
+/// sign.
+function inspectionReview(inspection: Inspection, reference: Reference) {
+  const differs = inspectionDiffers(inspection, reference);
   const box = h('input', {type: 'checkbox', name: 'despite_inspection'});
   const consent = differs ? h('label', {class: 'choice'}, box, translate('inspection_consent')) : null;
   return {
-    card: inspectionCard(inspection, event, 'inspection_certified', consent),
+    card: inspectionCard(inspection, reference, 'inspection_certified', consent),
     warnings: differs ? [translate('inspection_warning')] : [],
     check: () => {
       if (differs && !box.checked) throw new Error(translate('inspection_consent_missing'));
@@ -94,21 +101,25 @@ function inspectionReview(inspection: Inspection, event: Fields) {
 }
 
 /// Opens the review of the certificate in `content`. Throws Refusal.
-function reviewApproval(
+async function reviewApproval(
     context: FormContext, application: Application, content: ApplicationContent, inspection: Inspection,
     saved: {ids: string[]}): Promise<void> {
   const {event, consignee} = content;
   const {id, revision} = application;
   const applied = {...application, event: issueFor(application, application.event)};
-  const inspected = inspectionReview(inspection, event);
+  const reference = {figures: event, tolerance: context.tolerance};
+  const inspected = inspectionReview(inspection, reference);
   return reviewEvent(context.ledger, event, {
     done: openIssued,
     followUp: {certificate: {number: String(event['number']), consignee, application: {id, revision, inspection}}},
     saved,
-    warnings: [...inspected.warnings, ...inspectionWarnings(application, event), ...attachmentWarnings(application)],
+    warnings: [
+      ...await consigneeWarning(context.ledger, event, consignee.name), ...inspected.warnings,
+      ...inspectionWarnings(application, reference), ...attachmentWarnings(application)
+    ],
     beforeSigning: async () => inspected.check(),
     content: [
-      recordedInspections(application, event, 'inspection_certified'), inspected.card,
+      recordedInspections(application, reference, 'inspection_certified'), inspected.card,
       changesCard(context, applied, content), consigneeCard(consignee)
     ],
     hasConsigneeName: consignee.name !== '',

@@ -5,8 +5,11 @@ import {Ledger, Refusal} from '../api/ledger';
 import {Application, ApplicationContent, isOwnOfficer, isOwnTrader, submitApplication, withdrawApplication} from '../api/office';
 import {optional} from '../api/optional_data';
 import {localizedNames} from '../api/participant_names';
+import {mergedAssessment} from '../concerns/concern';
+import {concernPanel} from '../concerns/panel';
 import {Fields, toHex} from '../proof/wire';
 import {warningsAbout} from '../signing/completion';
+import {consigneeWarning} from '../signing/consignee_check';
 import {Child, h, replace} from '../ui/dom';
 import {field, formCard, unsaved} from '../ui/fields';
 import {navigate, redraw} from '../ui/router';
@@ -76,10 +79,14 @@ async function checkAnswers(
   // The office checks the application again, so the trader may submit it even if the node gives no advice now.
   const advice =
       warningsAbout(ledger, {...shown.event, action: 'cert.issue'}, {hasConsigneeName: content.consignee.name !== ''});
-  const [warnings, summary] = await Promise.all([optional(advice, []), applicationSummary(context, shown, true)]);
+  const [named, warnings, summary] = await Promise.all([
+    consigneeWarning(ledger, shown.event, content.consignee.name), optional(advice, []),
+    applicationSummary(context, shown, true)
+  ]);
   const step = openForm(
       translate('application_check'), translate('application_check_lead'),
-      warnings.map((text) => alertBox('attention', text)), summary, content.attachments && enclosuresCard(content),
+      concernPanel(mergedAssessment([]), context.countries, {warnings: [...named, ...warnings]}), summary,
+      content.attachments && enclosuresCard(content),
       formCard(unsaved, h('p', {}, translate('application_declaration')), translate('application_submit'), submit));
   step.classList.add('check-answers');
 }

@@ -68,12 +68,6 @@ export function controlsByPath(
   };
 }
 
-/// Opens the folded parts of the form that have errors, and returns the errors.
-function revealed(errors: FieldError[]): FieldError[] {
-  for (const {control} of errors) control?.closest('details')?.setAttribute('open', '');
-  return errors;
-}
-
 interface SectionFormOptions extends Pick<FormOptions, 'values'|'subject'> {
   sections: (values: Fields) => Section[];
   footnote?: string;
@@ -101,7 +95,7 @@ export function sectionForm({ledger}: FormContext, options: SectionFormOptions):
     const event = Object.fromEntries(fields.filter(([, value]) => value !== undefined)) as Fields;
     options.check?.(event, answers);
     update();
-    return revealed(answers.errors.length > 0 ? answers.errors : await options.submit(event, saved, typed()) ?? []);
+    return answers.errors.length > 0 ? answers.errors : options.submit(event, saved, typed());
   };
   const form = formCard(saved, sections.map(({element}) => element), translate('go_on'), submit, footnote);
   form.addEventListener('input', update);
@@ -112,7 +106,7 @@ export function sectionForm({ledger}: FormContext, options: SectionFormOptions):
 export function certificateForm(context: FormContext, options: FormOptions): HTMLFormElement {
   const sections = (values: Fields) => {
     const goods = goodsSection(values);
-    const parties = partiesSection(context, values, options.asksExporter);
+    const parties = partiesSection(context, values, options);
     return [parties, goods, originSection(context, values, goods.weight), ...options.lastSections(values)];
   };
   const submit = (event: Fields, saved: SavedInput, typed: Fields) => {

@@ -6,6 +6,7 @@ import {namesByCode} from '../api/participant_names';
 import {countryField} from '../formats/countries';
 import {typedList} from '../formats/values';
 import {Schema} from '../proof/wire';
+import {Tolerance} from '../records/facts';
 import {territoryName} from '../records/origins';
 
 import {Stock} from './stock';
@@ -26,6 +27,7 @@ export interface FormContext {
   stock: Stock;
   fields: Set<string>;  ///< the JSON names of the fields that `cert.issue` has under the network's rules version
   schema: Schema;
+  tolerance: Tolerance;
 }
 
 /// Returns the pseudonyms of a participant's traders, or none if the user may not list them.
@@ -38,9 +40,9 @@ export async function loadFormContext(ledger: Ledger): Promise<FormContext> {
   const {party = '', holder = '', kind} = ledger.key ?? {};
   const isTrader = kind === 'trader';
   const own = {exporter: party, [isTrader ? 'exporter_trader' : 'issuing_body']: holder};
-  const [participants, recent, traders, schema] = await Promise.all([
+  const [participants, recent, traders, schema, tolerance] = await Promise.all([
     ledger.query('participants'), ledger.query('parcels', {...own, order: '-issued', limit: recentMax}),
-    isTrader ? [] : tradersOf(ledger, party), ledger.schema()
+    isTrader ? [] : tradersOf(ledger, party), ledger.schema(), Tolerance.load(ledger)
   ]);
   const countries = namesByCode(participants);
   const names = await loadCompanyNames(ledger, recent);
@@ -48,7 +50,21 @@ export async function loadFormContext(ledger: Ledger): Promise<FormContext> {
   const stock = new Stock(ledger, countries, names);
   const fields =
       new Set(schema.messages['CertificateIssue']?.filter((one) => ledger.supports(one)).map(({json}) => json));
-  return {ledger, party, isTrader, participants, countries, names, storesNames, traders, recent, stock, fields, schema};
+  return {
+    ledger,
+    party,
+    isTrader,
+    participants,
+    countries,
+    names,
+    storesNames,
+    traders,
+    recent,
+    stock,
+    fields,
+    schema,
+    tolerance
+  };
 }
 
 /// Returns the code of a country that was typed into `field`. Throws if the country is unknown.

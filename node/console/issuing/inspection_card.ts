@@ -1,6 +1,7 @@
 // Compares what an inspection found with the figures of a certificate or an application.
 import {Application, Inspection, RecordedInspection} from '../api/office';
 import {Fields, Json} from '../proof/wire';
+import {Tolerance} from '../records/facts';
 import {Child, h} from '../ui/dom';
 import {card, padded} from '../ui/layout';
 import {tag} from '../ui/status';
@@ -17,51 +18,62 @@ interface Comparison {
   label: TextKey;
   stated: bigint|undefined;
   found: bigint|undefined;
+  differs: boolean;
   format: (hundredths: number) => string;
 }
 
-function comparisons({carats, parcels, usd}: Inspection, figures: Fields): Comparison[] {
-  const pair = (stated: Json|undefined, found: Json|undefined) => ({stated: amountIn(stated), found: amountIn(found)});
+/// The figures that an inspection is compared with. `figures` has `carats`, `parcels` and `usd`, as an event does.
+export interface Reference {
+  figures: Fields;
+  tolerance: Tolerance;  ///< applies to the weight, and to the value, which follows it
+}
+
+function comparisons({carats, parcels, usd}: Inspection, {figures, tolerance}: Reference): Comparison[] {
+  const pair = (name: string, result: Json|undefined) => {
+    const [stated, found] = [amountIn(figures[name]), amountIn(result)];
+    if (stated === undefined || found === undefined) return {stated, found, differs: false};
+    return {
+      stated,
+      found,
+      differs: name === 'parcels' ? found !== stated : tolerance.differs(Number(found), Number(stated))
+    };
+  };
   return [
-    {label: 'goods_weight', ...pair(figures['carats'], carats), format: amount},
-    {label: 'goods_parcels', ...pair(figures['parcels'], parcels), format: (hundredths) => count(hundredths / 100)},
-    {label: 'goods_value', ...pair(figures['usd'], usd), format: amount},
+    {label: 'goods_weight', ...pair('carats', carats), format: amount},
+    {label: 'goods_parcels', ...pair('parcels', parcels), format: (hundredths) => count(hundredths / 100)},
+    {label: 'goods_value', ...pair('usd', usd), format: amount},
   ];
 }
 
-const differs = ({stated, found}: Comparison) => stated !== undefined && found !== undefined && stated !== found;
-
-/// `figures` has `carats`, `parcels` and `usd`, as an event does.
-export function inspectionDiffers(inspection: Inspection, figures: Fields): boolean {
-  return comparisons(inspection, figures).some(differs);
+export function inspectionDiffers(inspection: Inspection, reference: Reference): boolean {
+  return comparisons(inspection, reference).some(({differs}) => differs);
 }
 
-/// `heading` says whose `figures` these are. `footer` follows the finding.
+/// `heading` says whose figures the `reference` has. `footer` follows the finding.
 export function inspectionCard(
-    inspection: Inspection, figures: Fields, heading: TextKey, footer?: Child,
+    inspection: Inspection, reference: Reference, heading: TextKey, footer?: Child,
     title: TextKey = 'inspection_title'): HTMLElement {
   const shown = (one: Comparison, side: 'stated'|'found') =>
       one[side] === undefined ? translate('not_reported') : one.format(Number(one[side]));
   const name = (one: Comparison) =>
-      [h('b', {}, translate(one.label)),
-       differs(one) ? [' ', tag('attention', translate('inspection_differs'))] : null];
+      [h('b', {}, translate(one.label)), one.differs ? [' ', tag('attention', translate('inspection_differs'))] : null];
   const table = dataTable<Comparison>(
       [
         {label: translate('application_answer'), cell: name, isUnlabelled: true},
         {label: translate(heading), cell: (one) => shown(one, 'stated'), isNumber: true},
         {label: translate('inspection_found'), cell: (one) => shown(one, 'found'), isNumber: true},
       ],
-      comparisons(inspection, figures));
+      comparisons(inspection, reference));
   const finding = inspection.finding ? h('p', {class: 'remark'}, h('bdi', {}, inspection.finding)) : null;
   return card(
       translate(title), h('div', {class: 'inspection'}, table, finding || footer ? padded(finding, footer) : null));
 }
 
 /// Renders the stored inspections of an application, with their officers and times.
-export function recordedInspections(application: Application, figures: Fields, heading: TextKey): Child {
+export function recordedInspections(application: Application, reference: Reference, heading: TextKey): Child {
   const cardOf = (title: TextKey) => (one: RecordedInspection) => {
     const officer = h('bdi', {}, one.officer_name ?? one.officer_key.slice(0, keyDigits));
-    return inspectionCard(one, figures, heading, h('small', {}, officer, ' · ', moment(one.at)), title);
+    return inspectionCard(one, reference, heading, h('small', {}, officer, ' · ', moment(one.at)), title);
   };
   return [
     application.earlier_inspections?.map(cardOf('inspection_earlier')),
@@ -69,9 +81,9 @@ export function recordedInspections(application: Application, figures: Fields, h
   ];
 }
 
-/// Warns if one of the `figures` differs from the latest stored inspection that states it.
+/// Warns if a figure differs from the latest stored inspection that states it.
 export function inspectionWarnings(
-    {earlier_inspections: earlier = [], inspections = []}: Application, figures: Fields): string[] {
+    {earlier_inspections: earlier = [], inspections = []}: Application, reference: Reference): string[] {
   const latest = [...earlier, ...inspections].reduce<Inspection>((all, one) => ({...all, ...one}), {finding: ''});
-  return inspectionDiffers(latest, figures) ? [translate('inspection_earlier_differs')] : [];
+  return inspectionDiffers(latest, reference) ? [translate('inspection_earlier_differs')] : [];
 }

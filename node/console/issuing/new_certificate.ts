@@ -4,6 +4,7 @@ import {Ledger} from '../api/ledger';
 import {ApplicationContent, ForeignParty} from '../api/office';
 import {afterPriceWarning} from '../forms/price_warning';
 import {Fields} from '../proof/wire';
+import {consigneeWarning} from '../signing/consignee_check';
 import {sharedDrafts} from '../signing/drafts';
 import {reviewEvent} from '../signing/event_review';
 import {Child, h, replace} from '../ui/dom';
@@ -67,13 +68,14 @@ export async function showCertificateForm(
   ]);
   const {values = {}, note, draftId} = start ?? {};
   const subject = {form: 'cert.issue', about: draftId === undefined ? '' : 'draft', link: start ? String(query) : ''};
-  const submit = ({event: typed, consignee}: ApplicationContent, saved: SavedInput) => {
+  const submit = async ({event: typed, consignee}: ApplicationContent, saved: SavedInput) => {
     const digest = textOf(values['private_digest']);
     const event = {action: 'cert.issue', ...typed, ...digest ? {private_digest: digest} : {}};
     return reviewEvent(ledger, event, {
       done: openIssued,
       followUp: {draftId, certificate: {number: String(typed['number']), consignee}},
       saved,
+      warnings: await consigneeWarning(ledger, event, consignee.name),
       content: consigneeCard(consignee),
       hasConsigneeName: consignee.name !== '',
       draftFields: consignee.name === '' ? {} : formValues({event: {}, consignee})

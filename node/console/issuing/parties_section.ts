@@ -10,6 +10,7 @@ import {h, replace} from '../ui/dom';
 import {Answers, field} from '../ui/fields';
 import {participantName, TextKey, translate} from '../words/words';
 
+import {Consignee, ConsigneeLink} from './consignee_link';
 import {announceInput, Section, sectionOf, textInput} from './controls';
 import {countryText, FormContext, parseCountry, traderText} from './form_context';
 
@@ -96,17 +97,14 @@ async function importers(context: FormContext, destination: string): Promise<Sug
   return code ? recentTraders(context.ledger, 'importer', code) : [];
 }
 
-/// Returns, by the name of each recent consignee, the other answers of its latest certificate.
-function recentConsignees(context: FormContext): Map<string, Record<string, string>> {
-  const consignees = new Map<string, Record<string, string>>();
+/// Returns each recent consignee by its name, as its latest certificate has it.
+function recentConsignees(context: FormContext): Map<string, Consignee&{destination: string}> {
+  const consignees = new Map<string, Consignee&{destination: string}>();
   for (const row of context.recent) {
     const {name, address} = context.names.details(row, 'importer') ?? {name: '', address: ''};
     if (name === '' || consignees.has(name)) continue;
-    consignees.set(name, {
-      importer: countryText(context, 'importer', String(row['importer'])),
-      consignee_address: address,
-      importer_trader: String(row['importer_trader'] ?? ''),
-    });
+    const destination = countryText(context, 'importer', String(row['importer']));
+    consignees.set(name, {name, address, trader: String(row['importer_trader'] ?? ''), destination});
   }
   return consignees;
 }
@@ -119,22 +117,30 @@ async function partyWarnings({ledger}: FormContext, parties: object, hasConsigne
   return completed?.warnings ?? [];
 }
 
-/// `asksExporter` is false for an application, whose exporter is the applicant.
-export function partiesSection(context: FormContext, values: Fields, asksExporter: boolean): Section {
+interface PartiesOptions {
+  asksExporter: boolean;  ///< false for an application, whose exporter is the applicant
+  /// True if the form starts with a certificate's own consignee, whose name may only have been misspelt.
+  isCorrection?: boolean;
+}
+
+export function partiesSection(
+    context: FormContext, values: Fields, {asksExporter, isCorrection}: PartiesOptions): Section {
   const {isTrader, storesNames} = context;
   const input = (name: string) => textInput(name, values[name]);
   const [exporter, destination, importer] = [input('exporter_trader'), input('importer'), input('importer_trader')];
   const {name, address} = foreignPartyInputs('consignee', values);
   const inputs = [...asksExporter ? [exporter] : [], destination, ...storesNames ? [name, address] : [], importer];
   const consignees = recentConsignees(context);
+  const consignee = new ConsigneeLink({name, address, trader: importer}, !isCorrection);
   const notice = h('small', {class: 'below', 'aria-live': 'polite'});
 
   const followDestination = () => replace(notice, destinationNotice(context, destination.value));
   const followConsignee = () => {
     const known = consignees.get(name.value);
     const typedCode = destinationIn(context, destination.value);
-    if (!known || (typedCode && typedCode !== destinationIn(context, known['importer'] ?? ''))) return;
-    for (const other of [destination, address, importer]) other.value ||= known[other.name] ?? '';
+    if (!known || (typedCode && typedCode !== destinationIn(context, known.destination))) return;
+    destination.value ||= known.destination;
+    consignee.fill(known);
     followDestination();
     announceInput(name);
   };
@@ -143,20 +149,18 @@ export function partiesSection(context: FormContext, values: Fields, asksExporte
 
   const destinationField = field(translate('destination'), destination);
   destinationField.append(notice);
+  const nameField = field(translate('consignee_name'), name, {hint: translate('consignee_hint')});
+  nameField.append(consignee.notice);
   const element = sectionOf(
       asksExporter ? 'section_parties' : 'consignee',
       asksExporter ? field(translate('exporter_company'), exporter, {hint: translate('exporter_hint')}) : null,
       destinationField,
-      storesNames ?
-          [
-            field(translate('consignee_name'), name, {hint: translate('consignee_hint')}),
-            field(translate('consignee_address'), address, {isOptional: !isTrader})
-          ] :
-          h('small', {}, translate('consignee_not_stored')),
+      storesNames ? [nameField, field(translate('consignee_address'), address, {isOptional: !isTrader})] :
+                    h('small', {}, translate('consignee_not_stored')),
       field(translate('consignee_trader_id'), importer, {hint: translate('consignee_trader_hint'), isOptional: true}),
       suggest(exporter, async () => ownTraders(context)), suggest(destination, async () => destinations(context)),
       suggest(importer, () => importers(context, destination.value)),
-      suggest(name, async () => [...consignees].map(([one, known]) => [one, known['importer'] ?? ''])));
+      suggest(name, async () => [...consignees].map(([one, known]) => [one, known.destination])));
   followDestination();
 
   const given = (control: HTMLInputElement) => control.value.trim() !== '';

@@ -17,8 +17,7 @@ import {entriesOf, textOf} from './controls';
 import {FormContext} from './form_context';
 
 /// The warnings about the sources. Most others concern the fields that a preview omits.
-const previewWarnings =
-    ['ambiguous', 'unknown_origin', 'other_traders_lots', 'own_production', 'small_lots_skipped', 'write_off_moved'];
+const previewWarnings = ['ambiguous', 'other_traders_lots', 'own_production', 'small_lots_skipped', 'write_off_moved'];
 
 async function previewOf({ledger, countries, names, stock}: FormContext, outline: Fields): Promise<Child> {
   const origin = await stock.sharedOrigin(entriesOf(outline['sources']).map(({number}) => textOf(number))) ?? '';

@@ -109,7 +109,7 @@ export class Sources {
     // A weight that is drawn from no lot in stock must not look like a success.
     const isInStock = this.lines.all.every((line) => !sourceOf(line) || this.availableFrom(line));
     const match = isInStock ? tag('done', translate('sources_match')) : null;
-    const status = missing === 0 ? match : tag('attention', text);
+    const status = missing === 0 ? match : tag(missing > 0 ? 'progress' : 'attention', text);
     replace(this.balance, this.goodsWeight() > 0n ? status : null);
   }
 

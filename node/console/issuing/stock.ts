@@ -257,7 +257,7 @@ export function lotName(lot: Lot, isLink: boolean): Child {
   return [
     partnerName && isLink ? certificateLink(source) : h('b', {class: 'whole'}, source),
     h('small', {}, partnerName ? translate('stock_imported_from', {who: partnerName}) : declarationOf(lot)),
-    isOneSided(vouchedBy) ? h('small', {class: 'warn'}, translate('stock_recorded_by_importer')) : null,
+    isOneSided(vouchedBy) ? h('small', {}, translate('stock_recorded_by_importer')) : null,
     frozen > 0 ? h('small', {class: 'warn'}, translate('stock_part_frozen', {weight: carats(frozen)})) : null
   ];
 }

@@ -15,7 +15,7 @@ import {certificateLink, stateTag} from '../records/certificate_link';
 import {allocationCard} from '../signing/allocation';
 import {certificateStates, currentState} from '../trader/shipments';
 import {Child, h, replace} from '../ui/dom';
-import {messageOf} from '../ui/fields';
+import {errorDetail, messageOf} from '../ui/fields';
 import {backLink, card, emptyState, pageHead} from '../ui/layout';
 import {alertBox} from '../ui/status';
 import {moment, TextKey, translate} from '../words/words';
@@ -81,17 +81,13 @@ function earlierRequests({earlier_requests: requests}: Application): Child {
   return items && card(translate('application_earlier_requests'), h('ul', {class: 'list'}, items));
 }
 
-function checkNotes({countries}: FormContext, {problem, warnings, assessment}: ApplicationCheck): Child {
-  const concerns = concernPanel(assessment, countries);
+function checkNotes({countries}: FormContext, {problem, warnings, notes, assessment}: ApplicationCheck): Child {
+  const findings = concernPanel(assessment, countries, {warnings, notes});
   if (!problem && warnings.length === 0 && isClear(assessment))
-    return [alertBox('done', translate('application_check_passed')), concerns];
-  const texts = [
-    h('h2', {}, translate('application_refused')), h('p', {}, problem?.message),
-    h('small', {}, h('bdi', {}, problem?.detail))
-  ];
-  return [
-    problem ? alertBox('blocked', texts) : null, concerns, warnings.map((warning) => alertBox('attention', warning))
-  ];
+    return [alertBox('done', translate('application_check_passed')), findings];
+  const texts =
+      [h('h2', {}, translate('application_refused')), h('p', {}, problem?.message), errorDetail(problem?.detail)];
+  return [problem ? alertBox('blocked', texts) : null, findings];
 }
 
 /// Renders a button that opens a step. It shows in `problem` why the step could not be opened.
@@ -170,7 +166,9 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
     translate('application_submitted_at', {time: moment(application.submitted)})
   ];
   const event = {...check?.event ?? application.event, exporter_trader: application.trader};
-  const warnings = [...inspectionWarnings(application, event), ...attachmentWarnings(application)];
+  const {tolerance} = context;
+  const warnings =
+      [...inspectionWarnings(application, {figures: event, tolerance}), ...attachmentWarnings(application)];
   replace(
       page, back, pageHead(title, {status: applicationTag(application.state, certificateState), lead, actions}),
       problem, stateNote(application, isTrader, certificateState), await amendmentNote(ledger, application),
@@ -181,6 +179,6 @@ export async function showApplication(ledger: Ledger, page: HTMLElement, id: str
       check?.allocation &&
           allocationCard(check.allocation, {participants: context.countries, companies: context.names}),
       enclosuresCard(application, ledger),
-      recordedInspections(application, application.event, 'application_as_applied'),
+      recordedInspections(application, {figures: application.event, tolerance}, 'application_as_applied'),
       check?.problem ? null : inspection?.element);
 }

@@ -5,53 +5,55 @@ import {Ledger, Refusal, Row} from '../api/ledger';
 import {optional} from '../api/optional_data';
 import {catchUp} from '../api/table_lag';
 import {certificateActions} from '../certificate/actions';
-import {concernsCard} from '../certificate/concerns_card';
 import {Contents, loadContents} from '../certificate/contents';
 import {detailsCard} from '../certificate/details';
-import {closedDispute, remarksCard} from '../certificate/disagreements';
+import {remarksCard} from '../certificate/disagreements';
 import {documentsCard} from '../certificate/documents';
 import {historyCard} from '../certificate/history';
 import {measurementsCard} from '../certificate/measurements';
 import {originalsCard} from '../certificate/originals_card';
 import {originsCard} from '../certificate/origins';
+import {problemBox} from '../certificate/problem_box';
 import {progressCard} from '../certificate/progress';
 import {idsOf} from '../checking/border_check';
 import {showChecked} from '../checking/public_check';
 import {showVerification} from '../checking/verification';
+import {concernPanel} from '../concerns/panel';
 import {notesSection} from '../forms/notes_section';
-import {navigationOf} from '../frame/navigation';
 import {applicationCards} from '../issuing/application_cards';
 import {stateTag} from '../records/certificate_link';
 import {openCorrections} from '../records/correction_status';
 import {loadCertificate, territoryName} from '../records/origins';
 import {lotWriteOffsCard} from '../records/write_offs';
 import {Child, h, replace} from '../ui/dom';
-import {backLink, pageHead} from '../ui/layout';
+import {pageHead} from '../ui/layout';
 import {redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {carats, translate} from '../words/words';
 
-function heading(ledger: Ledger, {certificate, participants}: Contents, verification: HTMLElement): Child {
+function heading({certificate, participants}: Contents, verification: HTMLElement): Child {
   const name = (side: Side) => territoryName(String(certificate[side]), participants);
   const lead = translate(
       'certificate_lead',
       {weight: carats(certificate['weight_centicarats']), exporter: name('exporter'), importer: name('importer')});
-  const [start] = navigationOf(ledger.key);
-  return [
-    start ? backLink(`/${start[0]}`, translate(start[1])) : null,
-    pageHead(String(certificate['number']), {lead, status: stateTag(certificate['state']), actions: verification})
+  return pageHead(String(certificate['number']), {lead, status: stateTag(certificate['state']), actions: verification});
+}
+
+/// Renders the problem box, or else the progress card and whatever kept the node from a full assessment.
+function standing(ledger: Ledger, contents: Contents, buttons: Child, done: () => void): Child {
+  const {assessment, participants, actions: {corrections}} = contents;
+  return problemBox(ledger, contents, buttons, done) ?? [
+    concernPanel({...assessment, concerns: []}, participants),
+    openCorrections({pending: corrections?.pending ?? []}, contents), progressCard(ledger, contents, buttons)
   ];
 }
 
-function columns(
-    ledger: Ledger, contents: Contents, documents: Child, furtherCards: Child, done: () => void): HTMLElement {
-  const {certificate} = contents;
+function columns(ledger: Ledger, contents: Contents, further: Child, aside: Child, done: () => void): HTMLElement {
   return h(
       'div', {class: 'cols side'},
-      h('div', {class: 'stack'}, measurementsCard(contents), remarksCard(ledger, contents, done),
-        detailsCard(ledger, contents), furtherCards, originsCard(contents)),
-      h('div', {class: 'stack'}, historyCard(contents), documents,
-        notesSection(ledger, String(certificate['number']))));
+      h('div', {class: 'stack'}, measurementsCard(contents), remarksCard(ledger, contents, done), detailsCard(contents),
+        further, originsCard(contents)),
+      h('div', {class: 'stack'}, historyCard(contents), aside));
 }
 
 /// Opens the form that confirms receipt or holds the goods if the URL asks for it, as it does after a certificate has
@@ -90,19 +92,19 @@ export async function showCertificate(ledger: Ledger, page: HTMLElement, number:
     const hasProof = ledger.key?.kind !== 'observer' || isConfidential(ledger) || stored['value_cents'] !== undefined;
     const verification = h('div', {class: 'verification', 'aria-live': 'polite'});
     const done = () => void draw();
+    const notes = notesSection(ledger, number);
     const [buttons, documents, writeOffs, applied, originals] = await Promise.all([
-      certificateActions(ledger, contents, hasProof, done), documentsCard(ledger, contents),
+      certificateActions(ledger, contents, hasProof, [notes?.button], done), documentsCard(ledger, contents),
       stored['received'] || stored['last_correction'] ? optional(lotWriteOffsCard(ledger, number), null) : null,
-      optional(applicationCards(ledger, contents.certificate), null), optional(originalsCard(ledger, stored), null)
+      optional(applicationCards(ledger, contents.certificate, contents.tolerance), null),
+      optional(originalsCard(ledger, stored), null)
     ]);
     // Keep the page as it is if the user opened a form while the data was loading.
     if (inUse() && inUse() !== inUseBefore) return;
     replace(
-        page, heading(ledger, contents, verification), concernsCard(ledger, contents, done),
-        openCorrections(contents.actions.corrections, contents), values.advice(ledger),
-        hasProof ? null : alertBox('progress', translate('observer_no_proof')), closedDispute(stored),
-        progressCard(ledger, contents, buttons),
-        columns(ledger, contents, documents, [originals, applied, writeOffs], done));
+        page, heading(contents, verification), standing(ledger, contents, buttons, done), values.advice(ledger),
+        hasProof ? null : alertBox('progress', translate('observer_no_proof')),
+        columns(ledger, contents, [originals, applied, writeOffs], [documents, notes?.element], done));
     openNextStep(page, stored);
     const reload = async () => {
       const next = await loadCertificate(ledger, number);

@@ -1,5 +1,6 @@
 // Corrections. /correct?record=KEY offers those of a record, and `&kind=` opens the form of one.
 // /correct?id=ID shows a correction that was proposed.
+import {actionsOn} from '../api/actions';
 import {choiceOf} from '../api/corrections';
 import {Ledger, unlessNotFound} from '../api/ledger';
 import {showChoices} from '../corrections/choices';
@@ -8,7 +9,6 @@ import {showCorrection} from '../corrections/correction_page';
 import {correctionWithPrices, offerWithPrices} from '../corrections/local_prices';
 import {loadSubject} from '../corrections/subject';
 import {showSignInForm} from '../enrolment/sign_in_form';
-import {actionsOn} from '../signing/actions';
 import {h, link, replace} from '../ui/dom';
 import {emptyState, pageHead} from '../ui/layout';
 import {redraw} from '../ui/router';

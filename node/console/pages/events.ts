@@ -22,7 +22,7 @@ const eventPages: Record<string, string> = {
 };
 /// Where /events leads without an event, by kind of key. All other keys go to the page Decisions.
 const startPages: Record<string, string> = {
-  body: '/reports',
+  body: '/more',
   trader: '/my'
 };
 

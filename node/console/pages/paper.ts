@@ -164,7 +164,8 @@ async function paperOf(ledger: Ledger, number: string, companies: CompanyNames, 
   const status = receipt ? undefined : await originalStatus(ledger, certificate, checked['verdict']);
   const sheet: Sheet = {
     ...receipt ? {lastDelivery: checked['supplement_date']} : await certificateParts(ledger, certificate, companies),
-    authority: authorityOf(checked, status),
+    authority: receipt ? {name: '', address: '', ...companies.ofOffice(certificate['receiving_body']), contact: ''} :
+                         authorityOf(checked, status),
     ledger,
     ...contents,
     assessment,
@@ -177,13 +178,17 @@ async function paperOf(ledger: Ledger, number: string, companies: CompanyNames, 
     names,
     who
   };
+  if (status && !status.obstacle && certificate['state'] === 'issued') notices.push('paper_before_seals');
   const drawn = receipt ? await drawReceipt(sheet) : drawCertificate(sheet);
   const hasCode = receipt || (status && !status.obstacle);
   const relevant = notices.filter((text) => hasCode || text === 'paper_value_missing');
+  const ownsLetterhead = receipt ?
+      companies.areFixed && ledger.key?.kind === 'body' && ledger.key.holder === certificate['receiving_body'] :
+      status?.authority && status.obstacle !== 'office';
   const above =
       h('div', {class: 'stack noprint'}, concernPanel(assessment, namesByCode(participants)),
         receipt ? null : originalNotice(sheet, status), foreignPartyControl(ledger, certificate, companies),
-        status?.authority && status.obstacle !== 'office' ? h('p', {}, letterheadButton(sheet)) : null,
+        ownsLetterhead ? h('p', {}, letterheadButton(sheet)) : null,
         [...relevant, ...drawn.notices].map((text) => alertBox('progress', translate(text))));
   return {sheet, status, element: h('div', {class: 'paper stack'}, above, drawn.content), signs};
 }

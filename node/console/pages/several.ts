@@ -1,5 +1,6 @@
 // The page that records one event for several certificates: /several/receipt.confirm for the weights of arrivals,
 // /several/cert.ship for the seals of shipments, and /several/cert.arrive. `?numbers=A,B` selects the certificates.
+import {receiptNeedsCause} from '../api/actions';
 import {forEachConcurrently} from '../api/batches';
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger, responseRowsMax, Row} from '../api/ledger';
@@ -7,13 +8,17 @@ import {localizedNames} from '../api/participant_names';
 import {checkEntries} from '../bulk/batch_checks';
 import {Batch, BatchForm, BatchKind, batchKinds, Entry} from '../bulk/batch_form';
 import {batchReview, Exits} from '../bulk/batch_review';
+import {hasStop} from '../concerns/concern';
 import {loadConcerns} from '../concerns/load';
 import {fieldInputs} from '../forms/event_form';
+import {Input} from '../forms/input_types';
 import {afterPriceWarning} from '../forms/price_warning';
-import {carriesValue} from '../proof/prices';
+import {reasonsBeforeTrader} from '../forms/receipts';
+import {carriesValue, kindOf} from '../proof/prices';
 import {Fields} from '../proof/wire';
 import {reportNewConcern, showReview} from '../signing/review_step';
 import {Child, h, link, replace} from '../ui/dom';
+import {offerAnswer} from '../ui/fields';
 import {backLink, emptyState, pageHead} from '../ui/layout';
 import {navigate, redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
@@ -60,6 +65,21 @@ async function showArrivals(batch: Batch, place: HTMLElement, parcels: Row<'parc
       batch.ledger, place, batchReview(batch, await checkEntries(batch, entries, {}), {}, {recorded, checkAgain}));
 }
 
+/// Returns the input for the reason to confirm receipts before their traders have, if the ledger needs one. The receipt
+/// policy is the same for all of them, so one receipt is enough to ask about. Throws Refusal.
+async function causeInput({ledger, kind, assessments}: Batch, parcels: Row<'parcels'>[]): Promise<Input|undefined> {
+  const unconfirmed =
+      parcels.filter((row) => !row['acknowledgement_at'] && !hasStop(assessments(String(row['number']))));
+  const schema = await ledger.schema();
+  const event = kind.noun === 'receipts' && kindOf(schema, {action: kind.event});
+  if (!event || !unconfirmed[0] || !await receiptNeedsCause(ledger, String(unconfirmed[0]['number']))) return undefined;
+  const input = fieldInputs(ledger, schema, event, ['cause'], true).get('cause');
+  input?.element.querySelector('label')?.after(h('small', {}, translate('cause_before_trader')));
+  for (const reason of reasonsBeforeTrader(unconfirmed.every((row) => row['importer_trader'])))
+    if (input) offerAnswer(input.element, reason);
+  return input;
+}
+
 async function showForm(batch: Batch, place: HTMLElement, parcels: Row<'parcels'>[]): Promise<void> {
   const {ledger, kind} = batch;
   const noun = kind.noun === 'receipts' ? 'receipts' : 'shipments';
@@ -89,7 +109,6 @@ async function showForm(batch: Batch, place: HTMLElement, parcels: Row<'parcels'
     };
     const exits: Exits = {
       change: (number) => leaveTo(() => form.focus(number)),
-      changeReason: () => leaveTo(() => form.focusShared('cause')),
       recorded,
       checkAgain: async () => {
         showReview(ledger, step, batchReview(batch, await check(entries, shared), shared, exits));
@@ -101,8 +120,8 @@ async function showForm(batch: Batch, place: HTMLElement, parcels: Row<'parcels'
   };
   const schema = await ledger.schema();
   const event = schema.events.find(({name}) => name === kind.event);
-  const form: BatchForm =
-      new BatchForm(batch, parcels, event ? fieldInputs(ledger, schema, event, kind.shared) : new Map(), review);
+  const shared = event ? fieldInputs(ledger, schema, event, kind.shared) : new Map<string, Input>();
+  const form: BatchForm = new BatchForm(batch, parcels, shared, await causeInput(batch, parcels), review);
   const open = () => {
     replace(place, heading(), form.element);
     form.focus();

@@ -6,15 +6,15 @@ import {h} from '../ui/dom';
 import {alertBox} from '../ui/status';
 import {translate} from '../words/words';
 
-/// Returns the nameButton() of each side, inside a warning if the company's name is missing.
+/// Returns the nameButton() of each side whose name is missing.
 export function foreignPartyControl(
     ledger: Ledger, certificate: Row<'certificates'>, companies: CompanyNames): HTMLElement|null {
   const controls = sides.flatMap((side) => {
     const button = nameButton(ledger, certificate, companies, side);
     if (!button) return [];
     return companies.details(certificate, side)?.name ?
-        h('p', {}, button) :
-        alertBox('attention', translate(`paper_no_${side}`), ' ', button);
+        [] :
+        alertBox('progress', translate(`paper_no_${side}`), ' ', button);
   });
   return controls.length > 0 ? h('div', {class: 'name-controls'}, controls) : null;
 }

@@ -70,7 +70,7 @@ const declared = (label: Child, row: Row<'certificates'|'certificates_hs'>): Goo
 /// Renders the import confirmation, which the importing authority returns and which banks accept as a receipt. It lists
 /// the received goods above the declared goods.
 export function receiptSheet(sheet: Sheet): HTMLElement {
-  const {certificate, who} = sheet;
+  const {certificate, who, authority} = sheet;
   const {unchecked, receiving_body: office} = certificate;
   const received = {
     label: translateBilingual('paper_received'),
@@ -87,7 +87,9 @@ export function receiptSheet(sheet: Sheet): HTMLElement {
           sheet.lastDelivery ? field('receipt_last_delivery', unbroken(dayOnly(sheet.lastDelivery))) : null,
           field('parcels', wholeNumber(certificate['received_parcels']), ' / ', wholeNumber(certificate['parcels'])),
           unchecked ? null :
-                      field('paper_confirmed_by', who(certificate['importer']), ' · ', unbroken(String(office ?? '')))),
+                      field(
+                          'paper_confirmed_by', authority.name ? h('bdi', {class: 'company'}, authority.name) : null,
+                          who(certificate['importer']), ' · ', unbroken(String(office ?? '')))),
       concernsOnPaper(sheet, bilingual), h('dl', {}, party(sheet, 'importer'), party(sheet, 'exporter')),
       goodsTable(sheet, [received, declared(translateBilingual('receipt_declared'), certificate)]),
       sentence(unchecked ? 'receipt_is_unchecked' : 'receipt_text'),

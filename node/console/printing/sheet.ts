@@ -27,7 +27,7 @@ export interface Sheet {
   revision: number;                         ///< 0 if the certificate or the network's rules have none
   changes?: Changes;                        ///< since revision 1; absent from a sample
   who: (code: Cell) => Child;
-  authority: Letterhead&{contact: string};  ///< `contact` is empty unless the authority has published one
+  authority: Letterhead&{contact: string};  ///< that signs the document; `contact` may be empty
   print?: number|'unlogged';                ///< the node's count of this original; absent from a copy
   seals?: string[];
   lastDelivery?: Cell;                                ///< the date of the receipt's latest supplement

@@ -62,7 +62,7 @@ const detailLines = ({details = []}: Task) => details.map((text) => h('p', {}, i
 
 function dueColumn(today: string, label: TextKey = 'list_due'): Column<Task> {
   return column(label, ({due}) => {
-    if (due === today) return tag('attention', translate('queue_due_today'), 'clock');
+    if (due === today) return tag('progress', translate('queue_due_today'), 'clock');
     if (!due || due > today) return whole(day(due));
     return tag('blocked', translate('queue_overdue_since', {day: day(due)}), 'clock');
   });

@@ -1,6 +1,6 @@
 // The work queue: its heading, the alert for new discrepancies, the tabs, and a summary of finished work.
 import {loadCompanyNames} from '../api/company_names';
-import {ColumnName, Ledger, Query, tablePage, unlessForbidden} from '../api/ledger';
+import {ColumnName, Ledger, Query, unlessForbidden} from '../api/ledger';
 import {pause} from '../api/log_stream';
 import {isOwnOfficer} from '../api/office';
 import {namesByCode} from '../api/participant_names';
@@ -38,8 +38,8 @@ const newDiscrepancyDays = 7;
 /// More new discrepancies than this share one alert.
 const alertsMax = 2;
 
-/// Renders links to what the participant has issued and received since yesterday, and to recent signatures by its root
-/// key, which should normally stay locked away. An applicant for membership may read none of these.
+/// Renders links to what the participant has issued and received since yesterday. An applicant for membership may read
+/// neither.
 async function recentWork(ledger: Ledger, {party, kind}: Key): Promise<Child> {
   if (kind === 'observer') return null;
   const yesterday = new Date(Date.parse(ledger.status.ledger_time) - dayMs).toISOString().slice(0, 10);
@@ -48,15 +48,9 @@ async function recentWork(ledger: Ledger, {party, kind}: Key): Promise<Child> {
     const sums = await ledger.sums('certificates', query);
     return link(certificatesPage(query), translate(text, {count: count(sums['rows']), carats: amount(sums[weight])}));
   };
-  const rootKeyUses = async () => {
-    const {rows} = await ledger.sums('root_key_uses', {participant: party});
-    return rows ?
-        link(tablePage('root_key_uses', {participant: party}), translate('root_key_uses', {count: count(rows)})) :
-        null;
-  };
   return Promise.all([
     total('yesterday_issued', {exporter: party, 'issued.from': yesterday}, 'weight_centicarats'),
-    total('yesterday_received', {importer: party, 'received.from': yesterday}, 'received_centicarats'), rootKeyUses()
+    total('yesterday_received', {importer: party, 'received.from': yesterday}, 'received_centicarats')
   ].map(unlessForbidden));
 }
 
@@ -93,19 +87,6 @@ function alertOf(title: string, details: string[], address: string, action: Text
 function incompleteAlert(retry: () => void): HTMLElement {
   const text = h('p', {class: 'grow'}, translate('queue_incomplete'));
   return alertBox('attention', h('div', {class: 'row'}, text, retryButton(retry)));
-}
-
-/// Renders the address of the Atom feed of the same duties. A feed reader cannot sign in, so the address is a link only
-/// on a public network.
-function feedOffer({status}: Ledger, {party}: Key, office: string|undefined): HTMLElement {
-  const query = new URLSearchParams({participant: party, ...office ? {office} : {}, format: 'atom'});
-  const address = `${status.public_address || location.origin}/v1/today?${query}`;
-  const isPublic = status.log_readers === 'public';
-  return h(
-      'details', {id: 'feed', class: 'noprint'}, h('summary', {}, translate('queue_feed')),
-      h('p', {}, translate('queue_feed_help')),
-      h('p', {}, h('code', {dir: 'ltr'}, isPublic ? link(address, address) : address)),
-      isPublic ? null : h('p', {}, translate('queue_feed_members')));
 }
 
 export class QueuePage {
@@ -254,8 +235,7 @@ export class QueuePage {
     ];
     replace(
         this.page, pageHead(translate('nav_queue'), {lead, actions: headActions(key, this.hasPaperPartners)}),
-        this.alerts, h('section', {class: 'card'}, this.tabs, this.pages, list.element), this.recent,
-        feedOffer(ledger, key, office));
+        this.alerts, h('section', {class: 'card'}, this.tabs, this.pages, list.element), this.recent);
     return list;
   }
 

@@ -7,9 +7,9 @@ import {recentTraders, suggest, Suggestion} from '../forms/suggestions';
 import {entriesOf, Section, sectionOf, textInput, textsOf} from '../issuing/controls';
 import {FormContext, traderText} from '../issuing/form_context';
 import {goodsSection} from '../issuing/goods_section';
-import {foreignPartyInputs, parseTrader} from '../issuing/parties_section';
+import {foreignPartyInputs, traderIn} from '../issuing/parties_section';
 import {Fields} from '../proof/wire';
-import {h} from '../ui/dom';
+import {h, replace} from '../ui/dom';
 import {Answers, field} from '../ui/fields';
 import {translate} from '../words/words';
 
@@ -36,31 +36,45 @@ async function importingCompanies(context: FormContext): Promise<Suggestion[]> {
   return traders.map(([trader, name]) => [traderText(context, trader), name && trader]);
 }
 
+/// Returns the typed importer's name if it is no enrolled company, and otherwise an empty text.
+export function unenrolledImporter(context: FormContext, typed: string): string {
+  const text = typed.trim();
+  // Without any traders, traderIn() would pass a company's name on as a pseudonym.
+  return context.traders.length > 0 && traderIn(context, text) ? '' : text;
+}
+
 function partiesAndOrigin(
     context: FormContext, values: Fields, inputsFor: InputsFor, exporter: HTMLInputElement): Section {
-  const importer = textInput('importer_trader', values['importer_trader'], {dir: 'auto'});
+  const importer =
+      textInput('importer_trader', values['importer_trader'], {dir: 'auto', maxlength: exporter.maxLength});
+  const importerField =
+      field(translate('list_importing_company'), importer, {hint: translate('recording_importer_hint')});
+  const echo = importerField.appendChild(h('small', {class: 'below', 'aria-live': 'polite'}));
   const inputs = inputsFor('origins');
   const element = sectionOf(
       'recording_parties',
       context.storesNames ? field(translate('list_exporting_company'), exporter) :
                             h('small', {}, translate('recording_exporter_not_stored')),
-      field(translate('list_importing_company'), importer, {hint: translate('recording_importer_hint')}),
-      elementsOf(inputs));
+      importerField, elementsOf(inputs));
   importer.after(suggest(importer, () => importingCompanies(context)));
   const origins = sectionWith(element, inputs);
   const parseImporter = (text: string) => {
-    // Without any traders, parseTrader() would pass a company's name on as a pseudonym.
-    if (context.traders.length === 0) throw new Error(translate('recording_importer_unknown', {text}));
-    return parseTrader(context, text, 'recording_importer_unknown');
+    if (!unenrolledImporter(context, text)) return traderIn(context, text);
+    // A mistyped trader ID is no company's name.
+    if (!context.storesNames || /^[a-z]{2}-\S*\d$/i.test(text))
+      throw new Error(translate('recording_importer_unknown', {text}));
+    return undefined;
   };
   const read = async (answers: Answers) => {
     if (context.storesNames) answers.required(exporter, 'recording_exporter_missing', String);
     return {importer_trader: answers.optional(importer, parseImporter), ...await origins.read(answers)};
   };
+  const isNamed = () => context.storesNames && unenrolledImporter(context, importer.value);
   return {
     element,
     read,
-    typed: () => ({exporter_name: exporter.value, importer_trader: importer.value, ...origins.typed()})
+    typed: () => ({exporter_name: exporter.value, importer_trader: importer.value, ...origins.typed()}),
+    update: () => replace(echo, isNamed() ? translate('recording_importer_typed') : '')
   };
 }
 

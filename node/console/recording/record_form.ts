@@ -21,7 +21,7 @@ import {card, pageHead} from '../ui/layout';
 import {navigate} from '../ui/router';
 import {translate} from '../words/words';
 
-import {recordSections} from './record_fields';
+import {recordSections, unenrolledImporter} from './record_fields';
 import {loadStart, Start} from './record_start';
 
 /// Replaces codes and pseudonyms with names.
@@ -30,16 +30,18 @@ function withNames(context: FormContext, values: Fields): Fields {
   const originText = (code: string) => countryText(context, 'origin', code).replace(/.*[,،、].*/, code);
   return {
     ...values,
-    importer_trader: traderText(context, textOf(values['importer_trader'])),
+    importer_trader: traderText(context, textOf(values['importer_trader'])) || textOf(values['importer_name']),
     origins: textsOf(values['origins']).map(originText)
   };
 }
 
-function exporterCard({name, address}: ForeignParty): Child {
+function namesCard({name, address}: ForeignParty, importer: string): Child {
   if (name === '') return null;
-  const details =
-      typedFacts([[translate('list_exporting_company'), name], [translate('recording_exporter_address'), address]]);
-  return card(translate('exporter_company'), details, h('small', {}, translate('consignee_is_private')));
+  const details = typedFacts([
+    [translate('list_exporting_company'), name], [translate('recording_exporter_address'), address],
+    [translate('list_importing_company'), importer]
+  ]);
+  return card(translate('register_names'), details, h('small', {}, translate('consignee_is_private')));
 }
 
 /// Opens the participant's newest record of a printed number, with the form for the next step.
@@ -49,10 +51,12 @@ async function openRecord(ledger: Ledger, number: string, step: 'confirm'|'hold'
 
 /// `typed` is the unparsed input, which also has the answers that are not signed. Throws Refusal.
 async function review(
-    {ledger, storesNames}: FormContext, {draftId, replaces}: Start, {cause = '', ...event}: Fields, typed: Fields,
+    context: FormContext, {draftId, replaces}: Start, {cause = '', ...event}: Fields, typed: Fields,
     options: Pick<ReviewOptions, 'saved'|'attachments'>): Promise<void> {
+  const {ledger, storesNames} = context;
   const text = (name: string) => storesNames ? textOf(typed[name]).trim() : '';
   const exporter = {name: text('exporter_name'), address: text('exporter_address')};
+  const importer = unenrolledImporter(context, text('importer_trader'));
   const totalDiffers = typed['total_differs'] === true;
   // The node decides how many leading zeros the number has. It can refuse a malformed one, which the review reports.
   const [spelled] = await unlessRefused(complete(ledger, [{action: 'cert.record', number: event['number'] ?? ''}]), []);
@@ -64,13 +68,15 @@ async function review(
     ...options,
     ...replaces ? {signLabel: translate('record_again_sign')} : {},
     done,
-    followUp: {draftId, recordedExporter: exporter.name ? {number, exporter} : undefined},
-    content: exporterCard(exporter),
-    warnings: [
-      ...totalDiffers ? [translate('recording_total_advice')] : [],
-      ...textsOf(event['origins']).length === 0 ? [translate('recording_no_origin')] : []
-    ],
-    draftFields: {exporter_name: exporter.name, exporter_address: exporter.address, total_differs: totalDiffers}
+    followUp: {draftId, recordedExporter: exporter.name ? {number, exporter, importer} : undefined},
+    content: namesCard(exporter, importer),
+    warnings: totalDiffers ? [translate('recording_total_advice')] : [],
+    draftFields: {
+      exporter_name: exporter.name,
+      exporter_address: exporter.address,
+      importer_name: importer,
+      total_differs: totalDiffers
+    }
   });
 }
 

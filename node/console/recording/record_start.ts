@@ -1,9 +1,9 @@
 // What the form for a printed certificate starts from: a number, a colleague's draft, or the record that it replaces.
 import {Subject} from '../account/saved_input';
+import {actionsOn} from '../api/actions';
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {Fields} from '../proof/wire';
-import {actionsOn} from '../signing/actions';
 import {sharedDrafts, takeDraftFile} from '../signing/drafts';
 import {Child} from '../ui/dom';
 import {alertBox} from '../ui/status';
@@ -36,7 +36,14 @@ async function fromRecord(ledger: Ledger, id: string): Promise<Start> {
   const amended = actions.find(({event}) => event === 'cert.amend_record')?.values;
   const number = String(record['printed_number']);
   return {
-    values: {...record, ...amended, number, exporter_name: name, exporter_address: address},
+    values: {
+      ...record,
+      ...amended,
+      number,
+      exporter_name: name,
+      exporter_address: address,
+      importer_name: names.of(record, 'importer')
+    },
     subject: {form, about: id},
     note: alertBox('progress', translate('record_again_text')),
     replaces: id

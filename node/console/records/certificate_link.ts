@@ -12,7 +12,7 @@ const stateTones: Record<string, Tone> = {
   arrived: 'progress',
   held: 'attention',
   confirmed: 'done',
-  confirmed_short: 'attention',
+  confirmed_short: 'waiting',
   returning: 'attention',
   returned: 'waiting',
   replaced: 'waiting',

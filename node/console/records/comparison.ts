@@ -2,9 +2,9 @@
 import {Cell, Cells, Row} from '../api/ledger';
 import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
-import {amount, carats, count, day, TextKey, translate} from '../words/words';
+import {amount, carats, count, TextKey, translate} from '../words/words';
 
-import {importDate} from './facts';
+import {Tolerance} from './facts';
 import {Certificate} from './origins';
 
 /// What one party found. Missing figures read "Not reported".
@@ -14,7 +14,6 @@ export interface Measured {
   sealsIntact?: boolean|undefined;
   at?: Cell;
   held?: Measured|undefined;  ///< what the office found at an earlier hold
-  missing?: string;           ///< replaces "Not reported"
 }
 
 type ReportColumn = 'at'|'weight_centicarats'|'parcels'|'seals_unreported'|'seals_intact';
@@ -36,8 +35,7 @@ export function measurementIn(step: Partial<Row<'history'>>): Measured|undefined
   const centicarats = Number(step['measured_centicarats']) || undefined;
   const parcels = Number(step['counted_parcels']) || undefined;
   const sealsIntact = areSealsIntact(step['seal_condition']);
-  return (centicarats ?? parcels ?? sealsIntact) === undefined ? undefined :
-                                                                 {at: step['at'], centicarats, parcels, sealsIntact};
+  return (centicarats ?? parcels ?? sealsIntact) === undefined ? undefined : {centicarats, parcels, sealsIntact};
 }
 
 /// Reads the `seal_condition` of a hold.
@@ -59,14 +57,13 @@ export function measurementText({centicarats, parcels, sealsIntact}: Measured): 
 function confirmedIn(certificate: Certificate): Measured|undefined {
   if (!certificate['received'] || certificate['unchecked']) return undefined;
   return {
-    at: importDate(certificate),
     centicarats: Number(certificate['received_centicarats'] ?? 0),
     parcels: Number(certificate['received_parcels']) || undefined
   };
 }
 
 /// Returns the step that put the goods on hold, if they still are. `steps` has the history, oldest first.
-export function holdingStep(certificate: Certificate, steps: Row<'history'>[]): Row<'history'>|undefined {
+function holdingStep(certificate: Certificate, steps: Row<'history'>[]): Row<'history'>|undefined {
   if (certificate['state'] !== 'held') return undefined;
   return steps.filter(({event}) => ['receipt.confirm', 'receipt.withdraw', 'receipt.hold'].includes(String(event)))
       .pop();
@@ -76,30 +73,36 @@ export function holdingStep(certificate: Certificate, steps: Row<'history'>[]): 
 export function statedByOffice(certificate: Certificate, steps: Row<'history'>[]): Measured|undefined {
   const hold = holdingStep(certificate, steps);
   const measured = steps.flatMap((step) => measurementIn(step) ?? []).pop();
-  const later =
-      hold?.['centicarats'] ? {centicarats: Number(hold['centicarats']), at: hold['at']} : confirmedIn(certificate);
-  // The total of several deliveries was not measured on the day of the first.
-  if (later && !hold && steps.some(({event}) => event === 'receipt.supplement')) later.at = undefined;
+  const later = hold?.['centicarats'] ? {centicarats: Number(hold['centicarats'])} : confirmedIn(certificate);
   return later ? {...later, sealsIntact: measured?.sealsIntact, held: measured} :
                  measured && {...measured, held: measured};
 }
 
-const notReported = (text = translate('not_reported')) => h('span', {class: 'soft'}, text);
+const notReported = () => h('span', {class: 'soft'}, translate('not_reported'));
 const flagged = (text: string) => h('b', {class: 'warn'}, icon('warn'), ' ', text);
 
+/// How the figures of one row are shown and compared.
+interface Measure {
+  name: 'centicarats'|'parcels';
+  declared: number;
+  format: (value: number) => string;
+  differs: (found: number, reference: number) => boolean;
+}
+
 /// Renders a figure, and its difference from the declared one if there is any.
-function figure(found: number|undefined, declared: number, format: (value: number) => string): Child {
-  if (found === undefined) return null;
-  if (found === declared) return format(found);
+function figure(found: Measured, {name, declared, format, differs}: Measure): Child {
+  const value = found[name];
+  if (value === undefined) return null;
+  if (value === declared) return format(value);
   const difference =
-      translate(found < declared ? 'compare_less' : 'compare_more', {amount: format(Math.abs(found - declared))});
-  return [flagged(format(found)), h('small', {}, difference)];
+      translate(value < declared ? 'compare_less' : 'compare_more', {amount: format(Math.abs(value - declared))});
+  return [differs(value, declared) ? flagged(format(value)) : format(value), h('small', {}, difference)];
 }
 
 /// Renders the figure of a hold that a later figure contradicts.
-function atHold(found: Measured, name: 'centicarats'|'parcels', format: (value: number) => string): Child {
-  const held = found.held?.[name];
-  if (held === undefined || held === found[name]) return null;
+function atHold(found: Measured, {name, format, differs}: Measure): Child {
+  const [held, latest] = [found.held?.[name], found[name]];
+  if (held === undefined || (latest !== undefined && !differs(latest, held))) return null;
   return h('small', {}, flagged(translate('compare_at_hold', {amount: format(held)})));
 }
 
@@ -113,29 +116,27 @@ function sealsCell(isIntact: boolean|undefined, isOffice: boolean): Child {
 /// Renders the comparison for a row of the table `certificates`. The row may list its `seals` as text. `importer`
 /// replaces the figures on the ledger, for example with those that the user is about to sign.
 export function comparison(
-    certificate: Certificate, office: Measured|undefined,
+    certificate: Certificate, tolerance: Tolerance, office: Measured|undefined,
     importer = acknowledgementIn(certificate, 'acknowledgement_')): HTMLElement {
-  const heading = (text: TextKey, at: Cell) =>
-      h('th', {scope: 'col', class: 'n'}, translate(text), h('small', {}, day(at)));
-  const row = (label: Child, declared: Child, cell: (found: Measured) => Child) =>
-      h('tr', {}, h('th', {scope: 'row'}, label), [
-        declared, ...[importer ?? {}, office ?? {}].map((found) => cell(found) ?? notReported(found.missing))
+  const headings = (['compare_declared', 'compare_importer', 'compare_office'] as const)
+                       .map((text) => h('th', {scope: 'col', class: 'n'}, translate(text)));
+  const row = (label: TextKey, declared: Child, cell: (found: Measured) => Child) =>
+      h('tr', {}, h('th', {scope: 'row'}, translate(label)), [
+        declared, ...[importer ?? {}, office ?? {}].map((found) => cell(found) ?? notReported())
       ].map((content) => h('td', {class: 'n'}, content)));
-  const [weight, parcels] = [Number(certificate['weight_centicarats']), Number(certificate['parcels'])];
-  const figures = (name: 'centicarats'|'parcels', declared: number, format: (value: number) => string) =>
-      (found: Measured) => {
-        const [latest, earlier] = [figure(found[name], declared, format), atHold(found, name, format)];
-        return earlier ? [latest, earlier] : latest;
-      };
-  const {seals} = certificate;
+  const figures = (label: TextKey, measure: Measure) => row(label, measure.format(measure.declared), (found) => {
+    const [latest, earlier] = [figure(found, measure), atHold(found, measure)];
+    return earlier ? [latest, earlier] : latest;
+  });
+  const {seals, weight_centicarats: weight, parcels} = certificate;
+  const differs = (found: number, reference: number) => tolerance.differs(found, reference);
   return h(
-      'table', {class: 'compare'},
-      h('thead', {},
-        h('tr', {}, h('td'), heading('compare_declared', certificate['issue_date']),
-          heading('compare_importer', importer?.at), heading('compare_office', office?.at))),
-      h('tbody', {}, row(translate('compare_weight'), amount(weight), figures('centicarats', weight, amount)),
-        row([translate('compare_seals'), seals ? h('small', {}, seals) : null],
-            seals ? translate('compare_applied') : notReported(),
+      'table', {class: 'compare'}, h('thead', {}, h('tr', {}, h('td'), headings)),
+      h('tbody', {},
+        figures('compare_weight', {name: 'centicarats', declared: Number(weight), format: amount, differs}),
+        row('compare_seals', seals ? h('span', {class: 'seals'}, seals) : notReported(),
             (found) => sealsCell(found.sealsIntact, found === office)),
-        row(translate('compare_parcels'), count(parcels), figures('parcels', parcels, count))));
+        figures(
+            'compare_parcels',
+            {name: 'parcels', declared: Number(parcels), format: count, differs: (one, other) => one !== other})));
 }

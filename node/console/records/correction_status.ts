@@ -61,24 +61,41 @@ export function correctionAlert(correction: Correction, names: Names, more?: Chi
   return box;
 }
 
-/// Renders a record's pending corrections, and its latest proposal if that was refused or has lapsed.
-export function openCorrections(corrections: Partial<Corrections>|undefined, names: Names): Child {
-  const {pending = [], unapplied} = corrections ?? {};
-  const more = ({id, changes, step, can_sign: canSign}: Correction) =>
-      [h('h3', {}, translate('correct_proposal')),
-       step ? h('p', {}, translate('correct_undo_step', {step: stepName(step)})) : changeLines(changes, names),
-       h('a', {href: correctionPage(id), class: 'btn noprint'},
-         translate(canSign ? 'correct_review' : 'correct_view'))];
-  return [...pending, ...unapplied && unapplied.state !== 'withdrawn' ? [unapplied] : []].map(
-      (one) => correctionAlert(one, names, more(one)));
+function proposal({id, changes, step}: Correction, names: Names): Child {
+  return [
+    h('h3', {}, link(correctionPage(id), translate('correct_proposal'))),
+    step ? h('p', {}, translate('correct_undo_step', {step: stepName(step)})) : changeLines(changes, names)
+  ];
 }
 
-/// Renders what an applied correction changed, with a link to its page.
-export function appliedDetails({id, step, action, changes}: Correction, names: Names): Child {
-  return [
-    action === 'cert.record' || (step && action !== 'correct.certificate') ? null : changeLines(changes, names),
-    h('p', {class: 'noprint'}, link(correctionPage(id), translate('correct_view')))
-  ];
+/// Renders what a pending correction would change, and the signatures that it needs.
+export function proposalDetails(correction: Correction, names: Names): HTMLElement {
+  return h('div', {class: 'correction'}, proposal(correction, names), missingSignatures(correction, names));
+}
+
+/// Returns a record's latest proposal if that was refused or has lapsed.
+export function failedProposal(corrections: Partial<Corrections>|undefined): Correction[] {
+  const {unapplied} = corrections ?? {};
+  return unapplied && unapplied.state !== 'withdrawn' ? [unapplied] : [];
+}
+
+/// Renders a record's pending corrections, and its failedProposal().
+export function openCorrections(corrections: Partial<Corrections>|undefined, names: Names): Child {
+  const button = ({id, can_sign: canSign}: Correction) =>
+      h('a', {href: correctionPage(id), class: 'btn noprint'}, translate(canSign ? 'correct_review' : 'correct_view'));
+  return [...corrections?.pending ?? [], ...failedProposal(corrections)].map(
+      (one) => correctionAlert(one, names, [proposal(one, names), button(one)]));
+}
+
+/// Renders what an applied correction changed.
+export function appliedChanges({step, action, changes}: Correction, names: Names): Child {
+  return action === 'cert.record' || (step && action !== 'correct.certificate') ? null : changeLines(changes, names);
+}
+
+/// Like appliedChanges(), with a link to the correction's page.
+export function appliedDetails(correction: Correction, names: Names): Child {
+  const page = link(correctionPage(correction.id), translate('correct_view'));
+  return [appliedChanges(correction, names), h('p', {class: 'noprint'}, page)];
 }
 
 /// Says so if the node has left out the oldest corrections.

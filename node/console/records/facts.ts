@@ -21,8 +21,25 @@ export function remainingOf(row: Row<'certificates'>): number {
   return weight('received') - weight('drawn') - weight('written_off');
 }
 
-/// Returns by how many basis points a weight may exceed the `declared` centicarats. It only explains a node's refusal.
-export function toleranceOf(ledger: Ledger, parameters: Row<'parameters_now'>|undefined, declared: number): number {
-  const minimum = ledger.supports({since: Since.minimumTolerance}) ? 10_000 / declared : 0;
-  return Math.max(Number(parameters?.['tolerance_basis_points'] ?? ParameterDefault.toleranceBasisPoints), minimum);
+/// The ledger's tolerance for two weights of the same goods. All amounts are in hundredths.
+export class Tolerance {
+  constructor(private readonly basisPoints: number, private readonly hasMinimum: boolean) {}
+
+  /// Throws Refusal.
+  static async load(ledger: Ledger): Promise<Tolerance> {
+    const [parameters] = await ledger.query('parameters_now');
+    return new Tolerance(
+        Number(parameters?.['tolerance_basis_points'] ?? ParameterDefault.toleranceBasisPoints),
+        ledger.supports({since: Since.minimumTolerance}));
+  }
+
+  /// Returns by how many basis points an amount may differ from `reference`.
+  shareOf(reference: number): number {
+    return Math.max(this.basisPoints, this.hasMinimum ? 10_000 / reference : 0);
+  }
+
+  differs(found: number, reference: number): boolean {
+    const difference = Math.abs(found - reference);
+    return difference > (this.hasMinimum ? 1 : 0) && difference * 10_000 > reference * this.basisPoints;
+  }
 }

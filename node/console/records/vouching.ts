@@ -6,8 +6,6 @@ import {h} from '../ui/dom';
 import {language, TextKey, translate} from '../words/words';
 
 const sentences: Partial<Record<string, TextKey>> = {
-  exporter: 'vouch_exporter',
-  importer: 'vouch_importer',
   importer_only: 'vouch_importer_only',
   exporter_only: 'vouch_exporter_only',
 };
@@ -15,16 +13,10 @@ const sentences: Partial<Record<string, TextKey>> = {
 /// Returns true if only one side vouches for what the other side did on paper.
 export const isOneSided = (voucher: Cell) => voucher === 'importer_only' || voucher === 'exporter_only';
 
-/// Renders a sentence for each voucher, such as "importer_only". A one-sided voucher is highlighted. The other
-/// sentences reassure the reader, so they appear only if the page `reassures`.
-export function vouchingNotes(reassures: boolean, ...vouchers: Cell[]): HTMLElement {
-  const texts = (oneSided: boolean) => vouchers.filter((voucher) => isOneSided(voucher) === oneSided)
-                                           .flatMap((voucher) => sentences[String(voucher)] ?? [])
-                                           .map((text) => translate(text))
-                                           .join(' ');
-  const paragraph = (style: string, text: string) => text ? h('p', {class: style}, text) : null;
-  return h(
-      'div', {id: 'vouching'}, paragraph('warning', texts(true)), reassures ? paragraph('soft', texts(false)) : null);
+/// Renders a sentence for each one-sided voucher, such as "importer_only". That is normal for trade on paper.
+export function vouchingNotes(...vouchers: Cell[]): HTMLElement {
+  const texts = vouchers.flatMap((voucher) => sentences[String(voucher)] ?? []).map((text) => translate(text));
+  return h('div', {id: 'vouching'}, texts.length > 0 ? h('p', {class: 'soft'}, texts.join(' ')) : null);
 }
 
 /// Returns "Confidential: known to Botswana and India" for a ConfidentialValue, given the names of the certificate's

@@ -1,9 +1,9 @@
-// Fetches and renders the actions that the signed-in key may take on a record now (/v1/actions).
-import {choicePage, Correction, Corrections} from '../api/corrections';
+// Renders the actions that the signed-in key may take on a record now.
+import {OfferedEvent, RecordActions} from '../api/actions';
+import {choicePage} from '../api/corrections';
 import {isDrastic} from '../api/irreversible';
 import {Ledger} from '../api/ledger';
 import {Presets} from '../forms/event_form';
-import {Fields} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {menu} from '../ui/layout';
@@ -12,24 +12,9 @@ import {actionLabel, translate} from '../words/words';
 
 import {carryOut, startEvent} from './event_workflow';
 
-/// An event that the key may sign. The node sets the fields below, and a page may add options for the form.
-export interface Action extends Partial<Pick<Presets, 'hidden'|'required'|'label'|'notice'|'info'>> {
-  event: string;
-  values: Fields;    ///< the form's initial values
-  decided: boolean;  ///< true if an adopted motion authorises this exact event, so the user must sign it unchanged
-}
-
-export interface Actions {
-  next: {event: string, participant: string, duty: string}[];
-  actions: Action[];
-  corrections?: Corrections;  ///< set for a record that the network's rules can correct
-  correction?: Correction;    ///< set if the record is a correction
-}
-
-export async function actionsOn(ledger: Ledger, record: string): Promise<Actions> {
-  const query = new URLSearchParams({record, key: ledger.key?.publicKey ?? ''});
-  return await ledger.request(`/v1/actions?${query}`) as unknown as Actions;
-}
+/// An event that the key may sign, with the options that a page has added for its form.
+export type Action = OfferedEvent&Partial<Pick<Presets, 'hidden'|'required'|'label'|'notice'|'info'>>;
+export type Actions = Omit<RecordActions, 'actions'>&{actions: Action[]};
 
 /// Returns the initial values of an event's form, and hides the fields that identify the record. The key pattern `on`
 /// names those fields in braces, as in "motion/{id}".
@@ -46,6 +31,9 @@ export function correctionLink(record: string, {corrections}: Actions): Child {
 
 /// Further links and buttons for a record's menu, and replacements for its generated forms.
 export interface ActionOptions {
+  main?: Child;  ///< the primary button, if it is not one of the events
+  decision?: {label: string, events: string[]}|
+      undefined;  ///< events of which the primary button lets the user choose one
   others?: Child[];
   beside?: Child;                      ///< a button to show between the next step and the menu
   addresses?: Record<string, string>;  ///< by event, the page that has a hand-designed form for it
@@ -55,7 +43,7 @@ export interface ActionOptions {
 /// step. Calls `done` once an event is on the ledger.
 export async function actionButtons(
     ledger: Ledger, {next, actions}: Actions, done: () => void,
-    {others = [], beside, addresses = {}}: ActionOptions = {}): Promise<Child> {
+    {main, decision, others = [], beside, addresses = {}}: ActionOptions = {}): Promise<Child> {
   const events = actions.length === 0 ? [] : (await ledger.schema()).events;
   // A seizure can be lifted, but the menu must not show it among routine steps.
   const isDestructive = (event: string) =>
@@ -74,13 +62,17 @@ export async function actionButtons(
   const isNext = ({event, decided}: Action) =>
       decided || (!isDestructive(event) && next.some((step) => step.event === event));
   const [primary, ...alsoNext] = actions.filter(isNext);
-  const rest = actions.filter((action) => !isNext(action));
+  const choices = (decision?.events ?? []).flatMap((name) => actions.filter(({event}) => event === name));
+  const first = primary ?
+      control(primary, 'btn primary') :
+      main ?? (decision && menu(decision.label, choices.map((action) => control(action)), undefined, 'btn primary'));
+  const rest = actions.filter((action) => !isNext(action) && !choices.includes(action));
   const inMenu = (destructive: boolean) =>
       rest.filter(({event}) => isDestructive(event) === destructive).map((action) => control(action));
   return [
-    primary ? control(primary, 'btn primary') : null, alsoNext.map((action) => control(action, 'btn')), beside,
+    first, alsoNext.map((action) => control(action, 'btn')), beside,
     menu(
-        translate(primary ? 'more_actions' : 'actions'), [...inMenu(false), ...others],
+        translate(first ? 'more_actions' : 'actions'), [...inMenu(false), ...others],
         {heading: translate('destructive_actions'), items: inMenu(true)})
   ];
 }

@@ -58,6 +58,7 @@ export interface Completed {
   event: Fields;     ///< the event in plaintext, including the fields that the node filled in
   filled: string[];  ///< JSON names of the filled-in fields
   warnings: Warning[];
+  notes: Warning[];        ///< the warnings that the node calls routine
   assessment: Assessment;  ///< of the certificate that the event creates or acts on; empty for other events
   stops: string[];         ///< the codes of the concerns and warnings that keep the event out of a batch
   /// Set by a dry run if the ledger would refuse the event. If the ledger already has the event, `onLedger` is set
@@ -110,10 +111,11 @@ function localizeWarning({doubt: code, values, text}: WarningJson): string {
     placeholders['changes'] = new Intl.ListFormat(language).format(labels);
   }
   // In texts, {importer} is always a country. The node uses that name for the weight that the importing trader reports.
-  const sentence = translateMessage('doubt', code, text, {reported: placeholders['importer'], ...placeholders});
+  const all = {reported: placeholders['importer'], ...placeholders};
+  // A warning that foresees a concern has that concern's text.
+  const sentence = translateMessage('doubt', code, optionalText(`concern_text_${code}`, all) ?? text, all);
   const remedy = optionalText(`doubt_${code}_${values['remedy']}`, placeholders);
-  if (remedy) return `${sentence} ${remedy}`;
-  return values['needs_reason'] ? `${sentence} ${translate('doubt_needs_reason')}` : sentence;
+  return remedy ? `${sentence} ${remedy}` : sentence;
 }
 
 /// Returns today's date in the user's time zone, as YYYY-MM-DD.
@@ -151,12 +153,13 @@ function completedFrom(sent: Fields, response: CompletedJson, row?: RowDetails, 
   const value = event[valueField] as Fields | undefined;
   for (const {values} of response.concerns ?? [])
     if (values['cause'] === lateCauseStandIn) delete values['cause'];
-  const warnings = doubts.filter(({level}) => !level).map(warningFrom);
+  const warnings = doubts.filter(({level, routine}) => !level && !routine).map(warningFrom);
   return {
     typed,
     event: {...typed, ...Object.fromEntries(filled.map((name) => [name, plaintext[name] ?? null]))},
     filled,
     warnings: dropped ? [...warnings, {code: 'price_dropped', text: translate('price_dropped')}] : warnings,
+    notes: doubts.filter(({routine}) => routine).map(warningFrom),
     assessment: assessmentIn(response),
     stops,
     refusal,

@@ -7,8 +7,7 @@ import {dryRunEnvelope} from '../api/envelopes';
 import {isDrastic, isIrreversible} from '../api/irreversible';
 import {Ledger, Refusal} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
-import {withCompanies} from '../concerns/concern';
-import {concernPanel} from '../concerns/panel';
+import {Assessment, mergedAssessment, Names, withCompanies} from '../concerns/concern';
 import {additionOf, Attachment, attachmentCard, audienceWarning, uploadAll, uploadedLines} from '../documents/attachments';
 import {refusalOfEvent} from '../forms/refusals';
 import {kindOf, valueField, withoutPrices} from '../proof/prices';
@@ -19,7 +18,6 @@ import {withOriginNames} from '../records/origins';
 import {Child, h, replace} from '../ui/dom';
 import {card} from '../ui/layout';
 import {Progress} from '../ui/progress';
-import {alertBox} from '../ui/status';
 import {closeStep, extendNotice, openStep, showNotice} from '../ui/step';
 import {actionLabel, optionalText, translate} from '../words/words';
 
@@ -71,6 +69,7 @@ interface Prepared {
   draft?: Fields|undefined;  ///< the fields to save for a colleague, if they differ from `event`
   card?: Child;              ///< replaces the table of the event's fields
   warnings: Child[];
+  notes?: Child[];
   reviewed?: Reviewed|undefined;  ///< absent if the event has no certificate, source, correction or allocation
   hasStop?: boolean;              ///< true if the event releases goods that have a stop
   text?: PrivateText|undefined;   ///< a text that is saved as a file when the user signs
@@ -126,8 +125,10 @@ async function prepare(
       event,
       signed,
       draft: draftOf(event, completed),
-      shown: {...plain, ...text?.fields},
+      // The digest that ties a certificate to its application means nothing to the officer.
+      shown: {...plain, ...text?.fields, ...plain['action'] === 'cert.issue' ? {private_digest: ''} : {}},
       warnings: completed.warnings.map(({text}) => text),
+      notes: completed.notes.map(({text}) => text),
       reviewed: plain['number'] || plain['sources'] || correction || allocation ? {
         event: completed.typed,
         assessment: completed.assessment,
@@ -186,7 +187,7 @@ async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}
   const [schema, known, companies, {records}] =
       await Promise.all([ledger.schema(), localizedNames(ledger), loadCompanyNames(ledger), dryRun(ledger, all)]);
   const moved = moveLength(all.map(({event}) => event));
-  const cards = all.map(({kind, event, signed, shown = event, card: ownCard, reviewed}, at) => {
+  const cards = all.map(({kind, event, shown = event, card: ownCard, reviewed}, at) => {
     if (ownCard) return ownCard;
     const state = stateAfter(event, records);
     const table =
@@ -199,8 +200,7 @@ async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}
                                           card(action ?? actionLabel(kind.name), table, after);
     return [
       hidesFields ? null : fields,
-      reviewed?.allocation && allocationCard(reviewed.allocation, {participants: known, companies}),
-      valueField in signed ? alertBox('done', translate('encryption_checked')) : null
+      reviewed?.allocation && allocationCard(reviewed.allocation, {participants: known, companies})
     ];
   });
   const summary = h('summary', {class: 'pad'}, translate('write_off_move_fields'));
@@ -209,14 +209,13 @@ async function eventCards(ledger: Ledger, all: Prepared[], {action, hidesFields}
   ];
 }
 
-/// Renders the concerns of the events' certificates. Throws Refusal.
-async function concernPanels(ledger: Ledger, all: Prepared[]): Promise<Child> {
-  const assessments =
+/// Returns the concerns of the events' certificates. Throws Refusal.
+async function concernsOf(ledger: Ledger, all: Prepared[]): Promise<{assessment: Assessment, names: Names}> {
+  const byNumber =
       new Map(all.flatMap(({event, reviewed}) => reviewed ? [[event['number'], reviewed.assessment]] : []));
-  const hasConcerns = [...assessments.values()].some(({concerns}) => concerns.length > 0);
-  const names =
-      hasConcerns ? withCompanies(...await Promise.all([localizedNames(ledger), loadCompanyNames(ledger)])) : new Map();
-  return [...assessments.values()].map((assessment) => concernPanel(assessment, names));
+  const assessment = mergedAssessment([...byNumber.values()]);
+  if (assessment.concerns.length === 0) return {assessment, names: new Map()};
+  return {assessment, names: withCompanies(...await Promise.all([localizedNames(ledger), loadCompanyNames(ledger)]))};
 }
 
 function wordingOf(
@@ -258,7 +257,7 @@ async function reviewPrepared(
       {...options.followUp, savedInput: [options.saved?.ids ?? []], shownWarnings, correction: correction?.id};
   const submission = new Submission(ledger, all.map(({signed}) => signed), followUp);
   const [cards, concerns, parties, changes, quota] = await Promise.all([
-    eventCards(ledger, all, options), concernPanels(ledger, all), finalPartiesCard(ledger, first.event),
+    eventCards(ledger, all, options), concernsOf(ledger, all), finalPartiesCard(ledger, first.event),
     correction && correctionCards(ledger, correction, options.editButton), quotaWarnings(ledger, all)
   ]);
   const texts = all.flatMap(({text}) => text ?? []);
@@ -308,6 +307,7 @@ async function reviewPrepared(
       ...options.warnings ?? [], ...quota, ...all.flatMap(({warnings}) => warnings),
       ...texts.map(({fileName}) => translate('review_file_saved', {name: fileName}))
     ],
+    notes: all.flatMap(({notes = []}) => notes),
     content: [changes, options.content, parties, cards],
     isNarrow: !options.isWide && !correction,
     signing: {

@@ -1,11 +1,12 @@
 // The workflow from a form to a signed event: the user fills in the form, checks the review, and signs.
 import {ParameterDefault} from 'generated/rules';
 
+import {receiptNeedsCause} from '../api/actions';
 import {Ledger} from '../api/ledger';
 import {publicationOffer} from '../documents/reports';
 import {eventForm, EventForm, Presets} from '../forms/event_form';
 import {afterPriceWarning} from '../forms/price_warning';
-import {loadFigures, withoutMeasurements} from '../forms/receipts';
+import {loadFigures, withoutMeasurements, withRequiredCause} from '../forms/receipts';
 import {carriesValue} from '../proof/prices';
 import {Fields} from '../proof/wire';
 import {Child, h, replace} from '../ui/dom';
@@ -32,6 +33,15 @@ function closeForm(place: HTMLElement): void {
   replace(place);
 }
 
+/// Asks for a receipt's reason only if the ledger needs one. Throws Refusal.
+async function withReceiptCause(ledger: Ledger, name: string, presets: Presets): Promise<Presets> {
+  const number = name === 'receipt.confirm' && String(presets.values['number'] ?? '');
+  const [certificate] = number ? await ledger.query('certificates', {number}) : [];
+  if (!number || !certificate) return presets;
+  const isNeeded = presets.missing?.includes('cause') ?? await receiptNeedsCause(ledger, number);
+  return isNeeded ? withRequiredCause(presets, certificate) : presets;
+}
+
 /// Shows an event's form in `place`, followed by its review. Calls `done` once the event is on the ledger.
 export async function startEvent(
     ledger: Ledger, place: HTMLElement, name: string, presets: Presets, done: ReviewOptions['done'],
@@ -40,7 +50,8 @@ export async function startEvent(
   const schema = await ledger.schema();
   const kind = schema.events.find((one) => one.name === name);
   if (!kind) return;
-  const given = withoutMeasurements(name, reviewPresets(ledger, schema, name, presets));
+  const given =
+      withoutMeasurements(name, reviewPresets(ledger, schema, name, await withReceiptCause(ledger, name, presets)));
   const number = given.hidden?.includes('number') ? String(given.values['number']) : '';
   const subject = number || (given.hidden?.includes('id') ? String(given.values['id'] ?? '') : '');
   const heading = () => pageHead(given.label ?? actionLabel(kind.name), {lead: subject});

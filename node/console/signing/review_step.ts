@@ -1,17 +1,19 @@
-// The review step that precedes every signature. It always shows the omitted rows first, then the concerns and
-// warnings, then what will be signed, and only then the Sign button, so that nobody signs with a warning out of view.
+// The review step that precedes every signature. It always shows the omitted rows first, then one list of
+// findings, then what will be signed, and only then the Sign button, so that nobody signs with a warning out of view.
 import {loadCompanyNames} from '../api/company_names';
-import {Ledger} from '../api/ledger';
+import {Ledger, Refusal} from '../api/ledger';
 import {localizedNames} from '../api/participant_names';
+import {Assessment, hasStop, mergedAssessment, Names} from '../concerns/concern';
+import {concernPanel} from '../concerns/panel';
 import {remedyLink, withoutEventNames} from '../forms/refusals';
 import {Child, h, replace} from '../ui/dom';
-import {FieldError, messageOf, showErrors} from '../ui/fields';
+import {errorDetail, FieldError, messageOf, showErrors} from '../ui/fields';
 import {icon} from '../ui/icons';
 import {pageHead} from '../ui/layout';
 import {Progress, progressBar} from '../ui/progress';
 import {alertBox} from '../ui/status';
 import {onStepClosed} from '../ui/step';
-import {TextKey, translate, translateCount} from '../words/words';
+import {TextKey, translate} from '../words/words';
 
 import {reportAfterReview, reportEarlierSignatures} from './earlier_signatures';
 import {ResendWarning} from './resend_check';
@@ -49,8 +51,9 @@ export interface Review {
   lead?: Child;
   comparison?: Child;  ///< of a file with the ledger; it precedes the omitted rows
   omitted?: {title: string, note?: string, rows: OmittedRow[]};
-  concerns?: Child;  ///< the stops and checks of what will be signed
+  concerns?: {assessment: Assessment, names: Names};  ///< of what will be signed
   warnings?: Child[];
+  notes?: Child[];  ///< normal conditions, which need no action
   warningsTitle?: string;
   content: Child;              ///< cards that show everything that will be signed
   signing: Signing|undefined;  ///< undefined if nothing can be signed
@@ -70,12 +73,11 @@ export function omittedCard(omitted: Review['omitted']): HTMLElement|null {
       h('ul', {class: 'list'}, omitted.rows.map(omittedItem)));
 }
 
-function warningsBox({warnings = [], warningsTitle}: Review): HTMLElement|null {
-  if (warnings.length === 0) return null;
-  const title = h('h2', {}, warningsTitle ?? translateCount('warnings_title', warnings.length));
-  return h(
-      'section', {class: 'warnings'},
-      alertBox('attention', title, h('ul', {}, warnings.map((one) => h('li', {}, one)))));
+function findings({concerns, warnings = [], notes, warningsTitle}: Review): Child {
+  const {assessment = mergedAssessment([]), names = new Map()} = concerns ?? {};
+  const isWarned = warnings.length > 0 || assessment.concerns.some(({level}) => level === 'check');
+  const heading = isWarned && !hasStop(assessment) ? warningsTitle ?? translate('warnings_title') : undefined;
+  return concernPanel(assessment, names, {heading, warnings, notes});
 }
 
 /// Renders "Sign as" with the name of the key's office, company or participant.
@@ -95,9 +97,12 @@ function failure(ledger: Ledger, isUnknown: boolean, error: unknown): HTMLElemen
   // The usual heading would advise the user to send the signature again.
   if (error instanceof ResendWarning)
     return alertBox('attention', h('p', {class: 'reason'}, h('b', {}, error.message)));
+  // A refusal has the localised advice on its first line, and the node's own English message below it.
+  const text = withoutEventNames(messageOf(error));
+  const [advice, ...detail] = error instanceof Refusal ? text.split('\n') : [text];
   return alertBox(
       isUnknown ? 'attention' : 'blocked', h('h3', {}, translate(isUnknown ? 'maybe_recorded' : 'nothing_recorded')),
-      h('p', {class: 'reason'}, withoutEventNames(messageOf(error))), remedyLink(error),
+      h('p', {class: 'reason'}, advice), errorDetail(detail.join('\n')), remedyLink(error),
       isUnknown && hasUnstoredSignature(ledger) ? h('p', {}, translate('signature_not_stored')) : null);
 }
 
@@ -207,8 +212,7 @@ export function showReview(ledger: Ledger, place: HTMLElement, review: Review): 
       place,
       h('div', {class: `review stack${review.isNarrow ? ' narrow' : ''}`, 'data-mark': translate('draft_mark')},
         pageHead(title, {lead: h('span', {class: 'while-unsigned'}, lead)}), review.comparison,
-        omittedCard(review.omitted), review.concerns, warningsBox(review), content,
-        signing ? signingCard(ledger, signing) : null));
+        omittedCard(review.omitted), findings(review), content, signing ? signingCard(ledger, signing) : null));
   onStepClosed(place, () => void (signing?.mayBeRecorded() && reportAfterReview(ledger)));
   scrollTo(0, 0);
   place.querySelector('h1')?.focus({preventScroll: true});

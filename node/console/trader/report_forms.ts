@@ -9,6 +9,7 @@ import {hasDetailedFindings} from '../forms/receipts';
 import {fieldErrorOf} from '../forms/refusals';
 import {Fields, hundredths} from '../proof/wire';
 import {acknowledgementIn, comparison, Measured} from '../records/comparison';
+import {Tolerance} from '../records/facts';
 import {Certificate} from '../records/origins';
 import {reviewEvent} from '../signing/event_review';
 import {Child, h} from '../ui/dom';
@@ -24,6 +25,7 @@ export interface Shipment {
   ledger: Ledger;
   certificate: Certificate;  ///< a row of the table `certificates`, with its `seals` as text
   byOffice: Measured|undefined;
+  tolerance: Tolerance;
   declaredValue: string;  ///< a sentence with the amount, or with the participants that know it
   takesRemarks: boolean;  ///< true if this node keeps the records of the trader's own office
 }
@@ -107,7 +109,7 @@ function finish(address: string, notice: TextKey, {number}: Certificate): void {
 
 /// Opens the review of the trader's findings, or returns the node's refusal. `remark` is sent just before signing.
 async function reviewFindings(
-    {ledger, certificate, byOffice, declaredValue}: Shipment, findings: Findings, event: Fields,
+    {ledger, certificate, byOffice, tolerance, declaredValue}: Shipment, findings: Findings, event: Fields,
     remark: Pick<Remark, 'kind'|'text'>, saved: SavedInput): Promise<FieldError[]|void> {
   const measured = {
     centicarats: Number(hundredths(String(event['carats']))),
@@ -117,7 +119,7 @@ async function reviewFindings(
   const content = [
     card(
         translate('my_figures_of', {number: String(certificate['number'])}),
-        [comparison(certificate, byOffice, measured), h('footer', {}, declaredValue)]),
+        [comparison(certificate, tolerance, byOffice, measured), h('footer', {}, declaredValue)]),
     remark.text ? card(translate('my_message'), padded(h('p', {class: 'remark'}, remark.text))) : null
   ];
   return reviewEvent(ledger, event, {
@@ -183,7 +185,7 @@ export function discrepancyForm(shipment: Shipment, saved: SavedInput): HTMLElem
   return form;
 }
 
-export function disputeForm({ledger, certificate, byOffice}: Shipment, saved: SavedInput): HTMLElement {
+export function disputeForm({ledger, certificate, byOffice, tolerance}: Shipment, saved: SavedInput): HTMLElement {
   const cause = h('textarea', {name: 'cause', rows: 3});
   const number = String(certificate['number']);
   const submit = async () => {
@@ -193,7 +195,7 @@ export function disputeForm({ledger, certificate, byOffice}: Shipment, saved: Sa
       answers.reject(cause, translate('my_dispute_long', {count: disputeBytesMax}));
     if (answers.errors.length > 0) return answers.errors;
     return reviewEvent(ledger, {action: 'receipt.dispute', number, cause: text}, {
-      content: card(translate('my_figures'), comparison(certificate, byOffice)),
+      content: card(translate('my_figures'), comparison(certificate, tolerance, byOffice)),
       saved,
       done: () => finish(`/my/${number}`, 'my_dispute_signed', certificate)
     });

@@ -1,6 +1,7 @@
 // An importing trader's page for one shipment: the form that confirms its delivery or, after that, the figures of all
 // parties and the office's responses. The URL's parameter `form` selects another form.
 import {SavedInput} from '../account/saved_input';
+import {actionsOn} from '../api/actions';
 import {loadCompanyNames} from '../api/company_names';
 import {formerImporters} from '../api/confidentiality';
 import {Cell, Ledger, Row} from '../api/ledger';
@@ -11,8 +12,8 @@ import {loadConcernsOf} from '../concerns/load';
 import {concernPanel} from '../concerns/panel';
 import {comparison, statedByOffice} from '../records/comparison';
 import {appliedCard, openCorrections} from '../records/correction_status';
+import {Tolerance} from '../records/facts';
 import {confidentialText, withFormerImporters} from '../records/vouching';
-import {actionsOn} from '../signing/actions';
 import {choiceInAddress} from '../ui/address';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, emptyState, pageHead} from '../ui/layout';
@@ -82,14 +83,14 @@ function declaredValueText(
   return translate('my_declared_value', {value});
 }
 
-function overview({certificate, byOffice, declaredValue}: Shipment, forms: ShipmentForm[]): Child {
+function overview({certificate, byOffice, tolerance, declaredValue}: Shipment, forms: ShipmentForm[]): Child {
   const button = ({name, title}: ShipmentForm) => h(
       'a', {href: formAddress(certificate, name), class: name === 'confirm' ? 'btn primary' : 'btn'}, translate(title));
   return [
     h('div', {class: 'row acts'}, certificate['received'] ? receiptLink(certificate, 'btn primary') : null,
       forms.map(button)),
     card(
-        translate('my_figures'), [comparison(certificate, byOffice), h('footer', {}, declaredValue)],
+        translate('my_figures'), [comparison(certificate, tolerance, byOffice), h('footer', {}, declaredValue)],
         link(`/certificate/${certificate['number']}`, translate('my_view_certificate')))
   ];
 }
@@ -100,17 +101,19 @@ export async function showShipment(ledger: Ledger, page: HTMLElement, number: st
   const draw = (...content: Child[]) =>
       replace(page, h('div', {class: 'narrow stack'}, backLink('/my', translate('nav_my')), content));
   if (!row) return draw(pageHead(number), h('div', {class: 'card'}, emptyState(translate('my_not_yours'))));
-  const [seals, {actions, corrections}, companies, countries, written, assessment, former, steps] = await Promise.all([
-    ledger.query('certificates_seals', {key: number, order: 'entry'}), actionsOn(ledger, `certificate/${number}`),
-    loadCompanyNames(ledger, [row]), localizedNames(ledger),
-    isOwnTrader(ledger) ? optional(remarks(ledger, number), undefined) : undefined, loadConcernsOf(ledger, number),
-    formerImporters(ledger, row), ledger.query('history', {number, order: 'step'})
-  ]);
+  const [seals, {actions, corrections}, companies, countries, written, assessment, former, steps, tolerance] =
+      await Promise.all([
+        ledger.query('certificates_seals', {key: number, order: 'entry'}), actionsOn(ledger, `certificate/${number}`),
+        loadCompanyNames(ledger, [row]), localizedNames(ledger),
+        isOwnTrader(ledger) ? optional(remarks(ledger, number), undefined) : undefined, loadConcernsOf(ledger, number),
+        formerImporters(ledger, row), ledger.query('history', {number, order: 'step'}), Tolerance.load(ledger)
+      ]);
   const certificate = {...row, seals: seals.map(({value}) => value).join(', ')};
   const shipment = {
     ledger,
     certificate,
     byOffice: statedByOffice(row, steps),
+    tolerance,
     declaredValue: declaredValueText(row, former, countries),
     takesRemarks: written !== undefined
   };

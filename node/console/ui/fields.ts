@@ -70,11 +70,34 @@ export function focusOn(control: HTMLElement): void {
   (control.querySelector<HTMLElement>('input,select,textarea,button') ?? control).focus({preventScroll: true});
 }
 
+/// Folds the node's own English words away, because the advice above them is normally enough.
+export function errorDetail(detail: string|undefined): HTMLElement|null {
+  if (!detail) return null;
+  return h('details', {class: 'error-detail'}, h('summary', {}, translate('list_details')), h('bdi', {}, detail));
+}
+
+/// Renders fields that few users need behind a summary. They are shown at once if `isOpen`, and when one has an error.
+export function foldedFields(summary: TextKey, content: Child, isOpen = false): HTMLDetailsElement {
+  return h(
+      'details', {class: 'folded', open: isOpen}, h('summary', {}, translate(summary)),
+      h('div', {class: 'stack'}, content));
+}
+
+/// Adds a button below a text field, which enters a usual answer.
+export function offerAnswer(element: HTMLElement, answer: string): void {
+  const click = () => {
+    const input = element.querySelector('input') as HTMLInputElement;
+    input.value = answer;
+    input.dispatchEvent(new Event('input', {bubbles: true}));
+  };
+  element.append(h('button', {type: 'button', class: 'offer', click}, answer));
+}
+
 function errorSummary(errors: FieldError[]): HTMLElement {
   const item = ({control, message, detail, remedy}: FieldError) =>
       h('li', {},
         control ? h('button', {type: 'button', class: 'link', click: () => focusOn(control)}, message) : message,
-        detail ? h('small', {}, h('bdi', {}, detail)) : null, remedy);
+        errorDetail(detail), remedy);
   const title =
       errors.every(({control}) => control) ? translateCount('errors_title', errors.length) : translate('errors_other');
   return h(
@@ -92,6 +115,7 @@ export function showErrors(form: HTMLElement, errors: FieldError[]): boolean {
   let [listed, summary] = [errors, errorSummary(errors)];
   for (const error of errors) {
     const {control, message, detail, remedy, spansFields} = error;
+    control?.closest('details')?.setAttribute('open', '');
     const text = control?.closest('.field')?.querySelector(':scope > .error');
     if (text) replace(text, icon('stop'), ' ', message);
     if (control?.matches('input,select,textarea')) control.setAttribute('aria-invalid', 'true');

@@ -67,13 +67,14 @@ export function tabs(label: string, all: Tab[]): HTMLElement {
 
 /// Renders a button that opens a list of links and buttons, or null if the list is empty. The items in `apart` come
 /// last, below their own heading.
-export function menu(label: string, items: Child[], apart?: {heading: string, items: Child[]}): HTMLElement|null {
+export function menu(
+    label: string, items: Child[], apart?: {heading: string, items: Child[]}, style = 'btn'): HTMLElement|null {
   const [first, last] = [items.filter(Boolean), apart?.items.filter(Boolean) ?? []];
   if (first.length + last.length === 0) return null;
   const close = () => element.open = false;
   const element: HTMLDetailsElement =
       h('details', {class: 'menu', keydown: (event) => (event as KeyboardEvent).key === 'Escape' && close()},
-        h('summary', {class: 'btn'}, label, icon('down')),
+        h('summary', {class: style}, label, icon('down')),
         h('ul', {class: 'card', click: close}, first.map((item) => h('li', {}, item)),
           last.length > 0 ? h('li', {class: 'apart'}, h('small', {}, apart?.heading)) : null,
           last.map((item) => h('li', {class: 'destructive'}, item))));

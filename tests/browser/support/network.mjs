@@ -99,6 +99,17 @@ function withValidators(toml, codes) {
   return `development = true\n${edited.join('').replace(/^development = .*/m, '')}`;
 }
 
+/// Gives the template the settings of a real pilot: members only, confidential values and the default receipt policy.
+export function asPilot(toml) {
+  return toml.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = true')
+      .replace(/^receipt_policy = .*\n/gm, '');
+}
+
+/// Returns the table of a participant that trades on paper, for the end of a template.
+export function onPaper(code, name) {
+  return `\n[[participants]]\ncode = "${code}"\nname = "${name}"\nrole = "producer"\nconnected = false\n`;
+}
+
 /// Starts a network, which stops at the end of the calling test, or else of the file. Every node costs CPU time for
 /// each event, so `validators` should name only the participants whose nodes the tests use; the default is all that the
 /// template has. `change` edits the text of the template, and `settings` is appended to each node's configuration.

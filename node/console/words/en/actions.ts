@@ -4,7 +4,7 @@ export const actionTexts = {
   do_cert_coapprove: 'Approve the export',
   do_cert_void: 'Void the certificate',
   do_cert_expire: 'Record expiry',
-  do_cert_ship: 'Ship the goods',
+  do_cert_ship: 'Seal and release',
   do_cert_arrive: 'Record the arrival',
   do_cert_correct: 'Correct the certificate',
   do_cert_lost: 'Report a loss',

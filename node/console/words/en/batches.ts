@@ -30,7 +30,6 @@ export const batchTexts = {
   batch_parcels_missing: 'How many parcels of {number} did you count? Enter the number.',
   batch_seals_missing: 'Are the seals of {number} intact? Select an answer.',
   batch_all_intact: 'All seals are intact, and I counted all parcels',
-  batch_more_details: 'Add a date or a reason',
 
   batch_back_receipts: 'Back to weights',
   batch_back_shipments: 'Back to seals',
@@ -43,7 +42,7 @@ export const batchTexts = {
   batch_omitted_note: 'Unsigned shipments stay in your work queue',
   batch_warned: '{count} shipments have warnings but will still be signed',
   batch_warned_one: '1 shipment has a warning but will still be signed',
-  batch_reason_given: 'This import will be recorded as an exception, with your reason: “{reason}”',
+  batch_reason_given: 'Your reason is recorded for {numbers}: “{reason}”',
   batch_all: 'All {count} shipments',
   batch_all_one: '1 shipment',
   batch_total: 'Total of included shipments',
@@ -55,7 +54,6 @@ export const batchTexts = {
   batch_change_weight: 'Change weight',
   batch_change_parcels: 'Change parcels',
   batch_change_seals: 'Change seals',
-  batch_enter_reason: 'Enter a reason',
   batch_shortfall: 'Record a shortfall',
   batch_hold: 'Hold these goods',
   batch_single: 'Decide separately',
@@ -80,12 +78,10 @@ export const batchTexts = {
   omitted_no_seals: 'You entered no seal number for {number}',
   omitted_recorded: '{number} is already recorded',
   omitted_refused: '{number} cannot be signed',
-  omitted_unconfirmed_text:
-      'The importing trader has not confirmed delivery yet. To confirm the import anyway, enter a reason.',
 
   batch_meaning_receipts: 'By signing, you confirm that the goods were imported with the weights and parcels shown. ' +
       'An exporting authority sees your confirmation only if it uses this ledger.',
-  batch_meaning_shipments: 'By signing, you confirm that the goods have left with the seals shown.',
+  batch_meaning_shipments: 'By signing, you confirm that the goods are sealed as shown, and released for export.',
   batch_meaning_arrivals: 'By signing, you confirm that the goods have arrived. You will enter their weights later.',
   batch_not_included: 'Not included: {numbers}.',
   batch_sign_receipts: 'Sign {count} receipts',

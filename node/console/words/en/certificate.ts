@@ -1,8 +1,8 @@
 // The English texts of a certificate's page.
 export const certificateTexts = {
-  certificate_lead: '{weight} of rough diamonds: {exporter} → {importer}',
+  certificate_lead: '{weight}: {exporter} → {importer}',
   certificate_not_found: 'The ledger has no certificate with this number.',
-  verified: 'Your browser has verified the digital signatures',
+  verified: 'Signatures verified.',
   verified_block: 'Confirmed by {count} of the network’s servers (ledger block no. {block})',
   verified_details:
       'Recorded on {time}. Confirmed by the servers of these participants: {who}. Number of servers that must ' +
@@ -18,7 +18,8 @@ export const certificateTexts = {
   next_other: 'Next step ({who}): {what}',
   next_due: 'Due {date}',
   next_overdue: 'Overdue since {date}',
-  held_goods_notice: 'The goods must not be released while they are on hold.',
+  held_decide: 'Decide on the goods',
+  incident_view: 'View the report',
 
   print_certificate: 'Print certificate',
   print_receipt: 'Print import receipt',
@@ -34,14 +35,11 @@ export const certificateTexts = {
   compare_weight: 'Weight (ct)',
   compare_seals: 'Seals',
   compare_parcels: 'Parcels',
-  compare_applied: 'Sealed',
   compare_intact: 'Intact',
   compare_broken: 'Broken',
   compare_less: '{amount} less',
   compare_more: '{amount} more',
   compare_unconfirmed: 'Did not confirm intact seals',
-  compare_see_hold: 'See below',
-  hold_reason: 'The office’s reason for the hold:',
   earlier_reports: 'Earlier versions of the importer’s report',
   earlier_report: 'Reported on {time}: {weight} (number of parcels: {parcels})',
   earlier_report_intact: 'Reported on {time}: {weight} with seals intact (number of parcels: {parcels})',
@@ -68,7 +66,6 @@ export const certificateTexts = {
 
   origins_title: 'Origin of the goods',
   origins_view_chain: 'View chain of custody',
-  origins_chain_text: 'The diagram follows these goods back to their origins and forward to every re-export.',
   origins_traced: 'Traced to a mine: {share}.',
   shares_method: 'The percentages are calculated by weight. Individual stones are not tracked.',
 

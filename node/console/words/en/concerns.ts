@@ -2,8 +2,6 @@
 // ../concerns/en.json, because the public page loads them on demand.
 export const concernTexts = {
   concerns_view_source: 'View the source',
-  concerns_stop_step: 'resolve the stop above before the goods are released',
-  concerns_stop_notice: 'To confirm the receipt despite the stop, you must state that decision when you sign.',
   concerns_decision: 'I have read the stop above, and I have decided to sign anyway.',
   concerns_arose: 'A new concern or warning arose while you were reading, so nothing was signed. Check the ' +
       'review again.',

@@ -8,9 +8,6 @@ export const confidentialityTexts = {
       'To keep prices confidential, use your own government’s website. If that website is unavailable, you can work ' +
       'from your own computer instead. Ask your IT support to help you run this command:',
   foreign_node_accept: 'Use this server and let it see the prices',
-  encryption_checked:
-      'The value is encrypted to keep it confidential. Your browser has checked that the encrypted value matches ' +
-      'the amounts shown here.',
   encryption_differs:
       'Nothing was signed, because the value that the server encrypted is not the value you entered. Tell the ' +
       'server’s operator. Until the problem is fixed, use the local console, a version of this website that runs on ' +

@@ -7,10 +7,14 @@ export const dutyTexts = {
       'The exporting country has objected to a certificate that you recorded. Check the certificate, then ' +
       'respond.',
   advice_duplicate_reported:
-      'A second printed certificate with this number was reported. Open the certificate before you release any goods.',
+      'A second printed certificate with this number was reported. Do not release the goods. The certificate’s page' +
+      ' says whose root key must sign the report.',
   advice_incident_to_answer:
       'A false or duplicate certificate was reported in your country’s name. Check the report against your files. ' +
       'Your authority signs the response with its root key (its main key).',
+  advice_incident_to_close:
+      'Your authority closes the report with its root key (its main key), once the matter is clear.',
+  advice_rest_to_come: 'Record the missing parcels when they arrive. If they never do, this task ends by itself.',
   advice_presented_twice:
       'Two or more certificates have the same number. Ask the exporting country which one is genuine.',
   advice_correction_to_sign:
@@ -63,7 +67,7 @@ export const dutyTexts = {
   yesterday_received: 'Imports confirmed since yesterday: {count} ({carats} carats)',
   overdue: 'overdue since {day}',
   next_export_note_to_add: 'link the export to production or purchase records, then ship the goods',
-  next_to_ship: 'ship the goods',
+  next_to_ship: 'seal and release the goods, then print the certificate',
   next_to_arrive: 'record the arrival',
   next_to_confirm: 'weigh the goods and confirm receipt',
   next_held: 'decide whether to accept, refuse or seize the goods',
@@ -75,6 +79,11 @@ export const dutyTexts = {
   next_confirmation_to_request: 'request the import confirmation from the importing country, then record it',
   next_contest_to_answer: 'respond to the exporting country’s objection to this certificate',
   next_rest_to_come: 'record the remaining goods when they arrive',
+  next_dispute: 'close the dispute if the receipt is right, or else correct it first',
+  next_stopped: 'keep the goods until this is resolved',
+  next_correction_to_sign: 'sign or refuse the correction',
+  next_incident_to_answer: 'respond to the report, with the authority’s root key (its main key)',
+  next_incident_to_close: 'close the report once the matter is clear, with the authority’s root key (its main key)',
   duty_motion: 'motions',
   duty_recommendation: 'recommendations',
   duty_measure: 'measures to renew',

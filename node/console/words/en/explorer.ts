@@ -1,6 +1,5 @@
 // The English texts of the explorer.
 export const explorerTexts = {
-  explorer_title: 'Ledger explorer',
   explorer_lead: 'This page shows the network’s servers and the newest records in this server’s copy of the ledger.',
   explorer_pause: 'Pause updates',
   explorer_resume: 'Resume updates',

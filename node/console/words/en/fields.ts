@@ -12,7 +12,7 @@ export const fieldTexts = {
   field_attendance: 'Participants and observers that attended',
   field_audience: 'Who can read it',
   field_authorities: 'Applicant’s offices that will handle exports and imports',
-  field_basis: 'Source of the goods',
+  field_basis: 'Type of export',
   field_begins: 'Start of the meeting',
   field_blind: 'Verification code for the total value',
   hint_blind: 'Your server calculates this code automatically. The other servers use it to check the total.',
@@ -341,10 +341,7 @@ export const fieldTexts = {
   hint_receipt_hold_cause: 'Include any finding for which this form has no field.',
   field_receipt_parcels: 'Number of parcels received',
   field_receipt_close_dispute_cause: 'Your decision and its reason',
-  field_receipt_confirm_cause: 'Reason for confirming in a special case',
-  hint_receipt_confirm_cause:
-      'Enter a reason only if the certificate number was presented twice, if the exporting country has recorded ' +
-      'the receipt, or if the importing trader must confirm delivery and has not done so yet.',
+  field_receipt_confirm_cause: 'Reason for confirming now',
   hint_receipt_supplement_receipt_date: 'Leave this empty if the goods were received today.',
   hint_receipt_confirm_receipt_date: 'Leave this empty if the goods were received today.',
   field_receipt_supplement_carats: 'Measured weight of the additional goods',

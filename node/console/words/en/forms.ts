@@ -11,6 +11,10 @@ export const formsTexts = {
   // The hint of a field that the node fills in is `default_FIELD`, or else `default_value`.
   default_value: 'Leave empty to use the details already recorded.',
   ban_exception_needed: 'An import ban covers these goods. Continue only if the law exempts them, and give the reason.',
+  cause_before_trader:
+      'The importing company has not confirmed delivery, so your country’s receipt policy asks for a reason.',
+  cause_in_customs: 'Goods are still in customs',
+  cause_not_enrolled: 'The importing company is not enrolled',
   default_usd: 'Leave this empty if the value is the same as on the certificate.',
   default_parcels: 'Leave this empty if the number of parcels is the same as on the certificate.',
   default_exporter: 'Leave this empty if the certificate number already shows the exporting country’s code.',
@@ -24,8 +28,7 @@ export const formsTexts = {
 
   check_before_signing: 'Check before you sign',
   nothing_recorded_yet: 'Nothing has been recorded yet.',
-  warnings_title: 'Read these {count} warnings before you sign',
-  warnings_title_one: 'Read this warning before you sign',
+  warnings_title: 'Read this before you sign',
   status_after_signing: 'New status',
   sign_as: 'Sign as {office}',
   sign_for: 'Sign on behalf of: {who}',
@@ -43,7 +46,7 @@ export const formsTexts = {
   // The Sign button of an event is `sign_EVENT`, or else `sign_action`. `meaning_EVENT` stands above it.
   sign_action: 'Sign: {action}',
   sign_cert_issue: 'Sign certificate',
-  sign_cert_ship: 'Sign and record shipment',
+  sign_cert_ship: 'Sign and release',
   sign_cert_arrive: 'Sign and record arrival',
   sign_cert_correct: 'Sign correction',
   sign_cert_replace: 'Sign replacement certificate',
@@ -58,7 +61,9 @@ export const formsTexts = {
   sign_motion_open: 'Sign and propose motion',
   meaning_cert_issue:
       'By signing, you certify that these rough diamonds meet the requirements of the Kimberley Process.',
-  meaning_cert_ship: 'By signing, you confirm that the sealed shipment has left.',
+  meaning_cert_ship:
+      'By signing, you confirm that the goods are sealed as shown, and released for export. You can print the ' +
+      'original next.',
   meaning_cert_void: 'After you sign, nobody can ship goods under this certificate.',
   meaning_receipt_acknowledge: 'By signing, you confirm that you received these goods as shown.',
   meaning_receipt_confirm: 'By signing, you confirm that this shipment was imported with the weight shown. ' +

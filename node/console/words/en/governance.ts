@@ -1,17 +1,13 @@
 // The English texts of decisions, reports, measures, participants and the network's status.
 export const governanceTexts = {
   scheme_text: 'Motions, meetings and other matters that the participants decide together.',
-  reports_lead: 'Statistics, annual reports, reviews and information on how participants regulate their diamond trade.',
   reports_lead_office:
-      'Statistics, reviews and information on how participants regulate their diamond trade. An importing office can ' +
-      'report a suspicious certificate under Enforcement. For other reports, sign in with your authority’s main key ' +
-      '(root key) or a delegate’s key.',
+      'To submit these reports, sign in with your authority’s main key (root key) or a delegate’s key.',
   measures_lead: 'Embargoes, suspensions and other restrictions on trade in rough diamonds.',
   participants_lead: 'The governments and observer organisations in the Kimberley Process.',
   event_not_allowed:
       'Your key is not allowed to sign this. Reports and motions must be signed with your authority’s main key ' +
       '(root key) or with a delegate’s key.',
-  related_pages: 'Related pages',
   page_sections: 'Sections',
   own_settings: 'Your keys and settings',
   all_columns: 'View full table',
@@ -30,11 +26,10 @@ export const governanceTexts = {
   tab_overview: 'Overview',
   tab_statistics: 'Statistical reports',
   tab_groups: 'Chair and working groups',
-  tab_reviews: 'Reviews',
   tab_compliance: 'Compliance',
   tab_enforcement: 'Enforcement',
   tab_mines: 'Mines and licences',
-  tab_footprints: 'Diamond footprints of mining areas',
+  tab_footprints: 'Diamond footprints',
   tab_assistance: 'Assistance',
   tab_requests: 'Applications and requests',
   tab_certificates: 'Certificate settings',

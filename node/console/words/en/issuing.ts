@@ -33,6 +33,10 @@ export const issuingTexts = {
   consignee_hint:
       'The consignee is the company that receives the goods. Its name and address are stored only by the issuing ' +
       'authority.',
+  consignee_cleared: 'The earlier consignee’s address and trader ID were removed.',
+  consignee_other_name:
+      'The trader ID {trader} belongs to {name} on certificate {number}. Check the ID, because its holder will read' +
+      ' the price and be recorded as the importer.',
   consignee_name_missing: 'Enter the consignee’s name.',
   consignee_address: 'Consignee’s address',
   consignee_address_missing: 'Enter the consignee’s address.',

@@ -59,6 +59,8 @@ export const printingTexts = {
   receipt_check: 'Scan the QR code or open {address} to verify this receipt. Printed {time}.',
   paper_no_exporter: 'The exporting company’s name is missing.',
   paper_no_importer: 'The importing company’s name is missing.',
+  paper_before_seals:
+      'The seals are not entered yet. To show them on the original, choose “Seal and release” before you print.',
   paper_edit_exporter: 'Edit the exporter’s name and address',
   paper_edit_importer: 'Edit the importer’s name and address',
   paper_party_name: 'Company name',

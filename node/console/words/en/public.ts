@@ -1,6 +1,5 @@
 // The English texts that the public page's small bundle includes. words_en.ts adds all other texts.
 export const publicEnglish = {
-  nav_front: 'Verify a certificate',
   nav_measures: 'Measures',
   nav_participants: 'Participants',
   check_scan: 'You can also scan the certificate’s QR code with your phone’s camera.',
@@ -9,11 +8,12 @@ export const publicEnglish = {
   skip: 'Skip to content',
   sign_in: 'Sign in',
   nav_figures: 'Statistics',
-  nav_flows: 'Origins',
   flows_title: 'Flows by origin',
   nav_certificates: 'Certificates',
   nav_explorer: 'Explorer',
   nav_audit: 'Audit',
+  nav_more: 'More',
+  nav_help: 'Help',
   replay: 'This ledger is for practice only. Its simulated date is {day}.',
   behind: 'This server is not up to date: {why}',
   language: 'Language',

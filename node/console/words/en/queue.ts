@@ -29,13 +29,6 @@ export const queueTexts = {
   queue_view_imports: 'View earlier imports',
   queue_issue_certificate: 'Issue a certificate',
   queue_invite_traders: 'Invite traders to apply online',
-  queue_feed: 'Follow these tasks in a feed reader',
-  queue_feed_help:
-      'Add this address to your feed reader or e-mail program. The feed lists the tasks on the ledger, newest first. ' +
-      'It does not list applications, enrolments or drafts.',
-  queue_feed_members:
-      'A feed reader cannot sign in. On a ledger that only members can read, the feed therefore works only if the ' +
-      'server’s operator has given your computer read access (setting: access.readers).',
   queue_incomplete:
       'Some applications, enrolments, drafts or messages from traders could not be loaded. The page will try again ' +
       'automatically.',

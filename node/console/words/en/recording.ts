@@ -6,15 +6,15 @@ export const recordingTexts = {
   recording_exporter_address: 'Exporter’s address',
   recording_exporter_not_stored: 'The exporter’s name cannot be saved on this website.',
   recording_exporter_not_saved: 'The exporter’s name could not be saved: {why}',
-  recording_importer_hint: 'Choose the company by name. Leave this empty if it is not enrolled.',
+  recording_importer_hint: 'Choose an enrolled company, or type the name as it is printed.',
+  recording_importer_typed:
+      'This is not an enrolled company. Its name stays at your office, and it cannot confirm delivery.',
   recording_importer_unknown:
-      '{text} is not in the list of enrolled companies. Check your typing. If the company is not enrolled, enrol it ' +
-      'or leave this empty.',
+      '{text} is not in the list of enrolled companies. Check your typing, or enrol the company first.',
   recording_origin_unknown:
       '{text} is not a known country. Check your typing. If the certificate says “mixed” or “unknown”, enter only ' +
       'the countries that it names. If it names none, leave this empty, and the origin will be recorded as unknown.',
   recording_code_missing: 'Put the exporting country’s two-letter code before the digits, as in AO-004512.',
-  recording_no_origin: 'You entered no country of origin, so the origin will be recorded as unknown.',
   recording_more: 'Seals, scan and other details',
   recording_total_differs: 'The total on the certificate differs from the sum of its lines',
   recording_total_advice:

@@ -2,7 +2,7 @@
 export const shipmentTexts = {
   notes_title: 'Internal notes',
   notes_help: 'Only your own offices can see these notes. They are not recorded on the ledger.',
-  notes_write: 'Add a note',
+  notes_write: 'Add an internal note',
   notes_text: 'note',
   notes_keep: 'Save note',
   notes_picture_add: 'Add a photo',
@@ -12,11 +12,6 @@ export const shipmentTexts = {
   goods: 'Goods',
   origin_derived: 'The certificate will state the origin as “{list}”.',
   proof: 'Download proof',
-  dispute_closed_title: 'The dispute is closed',
-  dispute_raised: 'The importing trader disputed the receipt on {time}:',
-  dispute_waiting:
-      'The importing office has not yet decided on the dispute. The figures in the confirmed receipt still apply.',
-  dispute_decided: 'On {time}, the importing office ({office}) made this decision:',
   history_on_behalf:
       'Office {office} recorded this step on behalf of another participant ({who}). That participant has not ' +
       'confirmed the step on the ledger.',

@@ -78,9 +78,7 @@ export const warningTexts = {
       'The certificate does not identify the consignee, but the Kimberley Process requires that. Enter the ' +
       'consignee’s name before you print the certificate.',
   doubt_importer_not_enrolled:
-      'The certificate has no trader ID for the importing company, so that company cannot see the shipment, confirm ' +
-      'delivery or dispute the receipt. An office of the importing country ({importer}) must confirm the receipt.',
-  doubt_needs_reason: 'That office must then give a reason for confirming without the importing trader.',
+      'The importing company has no trader ID here, so it cannot see the shipment or confirm delivery.',
   doubt_unknown_country:
       '{code} is not the code of any country. Check it, because bans, embargoes and statistics depend on the exact ' +
       'code.',
@@ -128,15 +126,8 @@ export const warningTexts = {
   doubt_licence_uncovers:
       'After this correction, any records under the licence {licence} can no longer be drawn from, until each is ' +
       'corrected to its true licence.',
-  doubt_zone_differs:
-      'The certificate names the mining zone {zone}, but the production note {record} traces its goods to {area}.',
-  doubt_mined_after_export:
-      'The production note {record} is dated after the shipment, so it may not cover these goods.',
   doubt_revoked_source:
       'The goods include diamonds mined under the revoked licence {licence}. Check why it was revoked.',
-  doubt_mined_in_closure: 'The goods of the production note {record} were mined while the area {area} was closed.',
-  doubt_shipped_in_closure: 'The goods left while their mining area {area} was closed.',
-  doubt_shipped_under_measure: 'The goods left while the measure {measure} barred this trade.',
   doubt_area_has_closure: 'The area {area} is or was closed. After this correction, certificates will show ' +
       'a concern if these goods were mined or shipped during the closure.',
   doubt_unknown_area:

@@ -1,0 +1,78 @@
+// Says who must act next on a certificate. The node names the steps that are due, and the worst concern ranks them.
+import {Ledger, Row} from '../api/ledger';
+import {Concern} from '../concerns/concern';
+import {Actions} from '../signing/actions';
+import {Child, h, link} from '../ui/dom';
+import {tag} from '../ui/status';
+import {day, dutyInstruction, translate} from '../words/words';
+
+import {Contents} from './contents';
+
+/// `page` is set if the step is not taken on the certificate's page.
+export type Step = Actions['next'][number]&{page?: string};
+
+const releasingEvents = ['cert.coapprove', 'cert.ship', 'cert.arrive', 'receipt.confirm', 'receipt.supplement'];
+
+/// Returns the stops and checks, worst first.
+export function openConcerns({assessment}: Contents): Concern[] {
+  return assessment.concerns.filter(({level}) => level !== 'note');
+}
+
+/// Returns the step that the worst concern asks for, if that is none of the certificate's usual steps.
+function stepAgainst({certificate, actions: {corrections}}: Contents, {code, source}: Concern): Step[] {
+  if (source) return [];
+  const {number, exporter, importer} = certificate;
+  if (code === 'origin_missing') {
+    const page = `/correct?record=certificate/${number}&kind=details`;
+    return [{event: 'correct.certificate', participant: String(exporter), duty: 'to_correct', page}];
+  }
+  if (code !== 'correction_pending') return [];
+  return (corrections?.pending ?? []).flatMap(({id, missing}) => {
+    const participant = missing.find(({party}) => party)?.party ?? String(importer);
+    return [{event: 'correct.sign', participant, duty: 'correction_to_sign', page: `/correct?id=${id}`}];
+  });
+}
+
+/// Returns the steps that are due, the most urgent first. A stop turns each step that moves the goods on into a hold.
+export function dueSteps(contents: Contents): Step[] {
+  const {actions: {next}, certificate, incidentDuties} = contents;
+  const [worst] = openConcerns(contents);
+  const reports = incidentDuties.map(
+      ({event, participant, duty_id: duty, page}) =>
+          ({event: String(event), participant: String(participant), duty: String(duty), page: String(page)}));
+  if (!worst) return next;
+  if (worst.level !== 'stop') return [...stepAgainst(contents, worst), ...next, ...reports];
+  const stopped = (step: Step): Step =>
+      releasingEvents.includes(step.event) ? {...step, event: 'receipt.hold', duty: 'stopped'} : step;
+  // Goods on hold have already stopped, and wait for the office's decision.
+  const usual = certificate['state'] === 'held' ? next : next.map(stopped);
+  return worst.code === 'duplicate_reported' ? [...reports, ...usual] : [...usual, ...reports];
+}
+
+function deadline(duty: Row<'today'>|undefined): Child {
+  if (!duty?.['due']) return null;
+  const date = day(duty['due']);
+  return [
+    ' ',
+    Number(duty['days_late']) > 0 ? tag('blocked', translate('next_overdue', {date})) :
+                                    tag('waiting', translate('next_due', {date}))
+  ];
+}
+
+function stepLine({key}: Ledger, {duties, participants}: Contents, {participant, duty, event, page}: Step): Child {
+  const isOwn = participant === key?.party && key.kind !== 'trader';
+  const what = dutyInstruction(duty);
+  const text = isOwn ? translate('next_own', {what}) :
+                       translate('next_other', {who: participants.get(participant) ?? participant, what});
+  return h(
+      'p', {class: 'next'}, h('b', {}, text),
+      event === 'cert.close_incident' && page ? [' ', link(page, translate('incident_view'))] : null,
+      isOwn ? deadline(duties.find((row) => row['event'] === event && row['due'])) : null);
+}
+
+/// Renders the footer of the progress card or of the problem box.
+export function stepsFooter(ledger: Ledger, contents: Contents, buttons: Child): HTMLElement {
+  const lines = dueSteps(contents).filter(({duty}) => duty).map((step) => stepLine(ledger, contents, step));
+  return h(
+      'footer', {class: 'row'}, h('div', {class: 'grow'}, lines), h('div', {class: 'row end acts noprint'}, buttons));
+}
