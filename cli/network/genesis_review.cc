@@ -236,6 +236,19 @@ void print_territories(const v1::Genesis& genesis, std::ostream& out) {
   lines.print(out);
 }
 
+/// An offer cannot state a receipt policy, so founders would otherwise first meet the default at their first import.
+void print_default_receipt_policy(const v1::Genesis& genesis, std::ostream& out) {
+  std::vector<std::string> codes;
+  for (const v1::GenesisParticipant& participant : genesis.participants())
+    if (!participant.unconnected() && participant.receipt_policies().empty()) codes.push_back(participant.code());
+  if (codes.empty()) return;
+  out << "\nThese participants have not chosen a receipt policy: " << absl::StrJoin(codes, ", ")
+      << "\nThey start with importer_then_authority: the importing trader acknowledges the goods, and then the office "
+         "confirms\nreceipt. An office that weighs goods before it releases them must give a reason for every import. "
+         "Once the network\nhas begun, each participant can choose with `kimberlite participant receipts`. See "
+         "\"Found a network\" in the manual.\n";
+}
+
 void print_permanent_choices(const v1::Genesis& genesis, std::ostream& out) {
   FieldList lines;
   for (const PermanentChoice& choice : permanent_choices(genesis)) lines.add(choice.field, choice.statement);
@@ -334,6 +347,7 @@ void print_genesis(const GenesisDocument& document, std::ostream& out) {
   print_unconnected(*document.genesis, out);
   print_territories(*document.genesis, out);
   print_permanent_choices(*document.genesis, out);
+  print_default_receipt_policy(*document.genesis, out);
   out << (differences.empty() ? "\nNo field differs from its default.\n"
                               : "\nThese fields differ from the defaults:\n\n");
   print_differences(differences, "default", out);

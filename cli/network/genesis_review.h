@@ -42,8 +42,8 @@ std::vector<std::string> unconnected_warnings(const v1::Genesis& genesis);
 /// Returns a warning for each connected participant without a viewing key, if the network has confidential values.
 std::vector<std::string> viewing_key_warnings(const v1::Genesis& genesis);
 
-/// Prints every field of the document, a summary, the permanent choices, the differences from the defaults and the
-/// fingerprint. Each unconnected participant takes one row of a table.
+/// Prints every field of the document, a summary, the permanent choices, the participants without a receipt policy, the
+/// differences from the defaults and the fingerprint. Each unconnected participant takes one row of a table.
 void print_genesis(const GenesisDocument& document, std::ostream& out);
 
 /// Prints one line for each difference. `reference` names the source of the expected values, such as "template".

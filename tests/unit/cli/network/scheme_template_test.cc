@@ -132,6 +132,31 @@ TEST_F(SchemeTemplate, GivesNoWarningWhetherOrNotTheEuropeanUnionIsAFounder) {
   }
 }
 
+TEST_F(SchemeTemplate, TheReviewNamesTheFoundersWithoutAReceiptPolicy) {
+  v1::Genesis genesis = *parse_genesis(gather(edited())).value().genesis;
+  const auto review = [&] {
+    std::ofstream(genesis_) << format_genesis(genesis);
+    EXPECT_EQ(command({"network", "check", genesis_}), ExitCode::kOk);
+    return out_.str();
+  };
+  EXPECT_THAT(review(), HasSubstr("have not chosen a receipt policy: AE, BW, IN, NA\n"));
+  EXPECT_THAT(out_.str(), HasSubstr("`kimberlite participant receipts`"));
+
+  genesis.mutable_participants(0)->add_receipt_policies()->set_policy(v1::RECEIPT_POLICY_IMPORTER_THEN_AUTHORITY);
+  EXPECT_THAT(review(), HasSubstr("have not chosen a receipt policy: BW, IN, NA\n"));
+
+  for (v1::GenesisParticipant& participant : *genesis.mutable_participants())
+    if (!participant.unconnected() && participant.receipt_policies().empty())
+      participant.add_receipt_policies()->set_policy(v1::RECEIPT_POLICY_AUTHORITY_ONLY);
+  EXPECT_THAT(review(), testing::Not(HasSubstr("receipt policy")));
+}
+
+TEST_F(SchemeTemplate, TheTemplateDescribesEveryReceiptPolicy) {
+  const auto& policies = *v1::ReceiptPolicy_descriptor();
+  for (int index = 1; index < policies.value_count(); ++index)  // The first value is "unspecified".
+    EXPECT_THAT(shipped("scheme.toml"), HasSubstr(value_name(*policies.value(index))));
+}
+
 TEST_F(SchemeTemplate, TheOldTemplateWarnsOfEachTrapAndTheFixesWork) {
   gather(shipped("network.toml"));
   for (const char* trap : {"nobody can impose", "lacks Greenland", "prefix EU and 8 digits", "issued or recorded"})
