@@ -13,7 +13,7 @@ endforeach()
 file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/participant_list.cc" @ONLY CONTENT "@participant_source@")
 # Embeds the sandbox's sample, in the order of the fields of SampleFiles.
 set(sample_source "#include \"cli/sample/sample.h\"\nconst kimberlite::cli::SampleFiles kimberlite::cli::kSampleFiles{\n")
-foreach(sample_name events.ndjson office.json report.txt tour.txt)
+foreach(sample_name events.ndjson office.json report.txt tour.txt tour_pilot.txt)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "sample/${sample_name}")
   file(READ "sample/${sample_name}" sample_text)
   string(APPEND sample_source "R\"sample(${sample_text})sample\",\n")

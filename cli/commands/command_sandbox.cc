@@ -57,12 +57,18 @@ struct SandboxOptions {
   bool unconnected = false;
   bool confidential = false;
   bool sample = false;
+  bool pilot = false;
   bool released_default = false;  ///< A new network gets kDefaultRulesVersion, and `rules` is unused.
 };
 
 bool sandbox_has_sample(const std::filesystem::path& folder) {
   std::error_code status;
   return std::filesystem::exists(sample_folder(folder), status);
+}
+
+/// Only --pilot makes a sandbox members-only.
+bool is_pilot_sandbox(const v1::Genesis& genesis) {
+  return genesis.log_readers() == v1::LOG_READERS_MEMBERS;
 }
 
 /// Fails if the existing sandbox in `folder` was created with other options.
@@ -82,6 +88,7 @@ Result<void> check_sandbox_options(const std::filesystem::path& folder, const v1
     if (port != std::to_string(*sandbox.base_port))
       return differs("--base-port", "with base port " + port + ", and keeps its ports");
   }
+  if (sandbox.pilot && !is_pilot_sandbox(genesis)) return differs("--pilot", "without a pilot's settings");
   if (sandbox.unconnected && std::ranges::none_of(participants, &v1::GenesisParticipant::unconnected))
     return differs("--unconnected", "without unconnected participants");
   if (sandbox.confidential && !has_confidential_values(genesis))
@@ -90,12 +97,12 @@ Result<void> check_sandbox_options(const std::filesystem::path& folder, const v1
   return {};
 }
 
-Result<void> check_rules_allow_sample(std::uint32_t rules) {
+Result<void> check_rules_allow_sample(std::uint32_t rules, const std::string& option) {
   if (has_feature(rules, RulesFeature::kCorrections)) return {};
-  return fail(Reason::BAD_REQUEST, "--sample",
+  return fail(Reason::BAD_REQUEST, option,
               "the sample needs rules version " + std::to_string(first_version_with(RulesFeature::kCorrections)) +
                   " or later, but --rules is " + std::to_string(rules),
-              "Omit --rules, or omit --sample.");
+              "Omit --rules, or omit " + option + ".");
 }
 
 /// Returns the client configuration of the network in `folder`. Creates the network if it does not exist.
@@ -109,13 +116,16 @@ Result<ClientConfig> open_sandbox(const std::filesystem::path& folder, const San
     return config;
   }
   NetworkTemplate wanted = simple_network(kSandboxNodes, "wall");
-  if (sandbox.unconnected || sandbox.sample) wanted.list = &newest_participant_list();
+  const bool wants_sample = sandbox.sample || sandbox.pilot;
+  if (sandbox.unconnected || wants_sample) wanted.list = &newest_participant_list();
   if (!sandbox.released_default) TRY(choose_rules_version(wanted, sandbox.rules));
-  if (sandbox.sample) TRY(check_rules_allow_sample(starting_rules_version(*wanted.genesis)));
+  if (wants_sample)
+    TRY(check_rules_allow_sample(starting_rules_version(*wanted.genesis), sandbox.pilot ? "--pilot" : "--sample"));
+  if (sandbox.pilot) TRY(apply_pilot_settings(wanted));
   if (sandbox.confidential) TRY(require_confidential_values(wanted));
   TRY_ASSIGN(const auto port, sandbox.base_port ? *sandbox.base_port : free_base_port(kSandboxNodes));
   TRY_ASSIGN(auto made, write_network(wanted, folder, port));
-  if (sandbox.sample) TRY(make_folder(sample_folder(folder)));
+  if (wants_sample) TRY(make_folder(sample_folder(folder)));
   return std::move(made.client);
 }
 
@@ -139,6 +149,15 @@ Result<bool> wait_ready(const std::filesystem::path& folder, const ClientConfig&
     }
   }
   return true;
+}
+
+/// Loads the sample if the sandbox was created with it. Returns the tour, or "" without the sample.
+Result<std::string> load_sandbox_sample(const Context& context, const std::filesystem::path& folder,
+                                        const RunCommand& run) {
+  if (!sandbox_has_sample(folder)) return "";
+  TRY_ASSIGN(const auto document, load_genesis(folder / "genesis.json"));
+  return load_sample(context, folder, is_pilot_sandbox(*document.genesis) ? SampleTour::kPilot : SampleTour::kBasic,
+                     run);
 }
 
 /// Prints the nodes' addresses and how to use the sandbox. `example` is a command that submits an event. `tour`
@@ -190,7 +209,7 @@ CommandResult run_sandbox(const Context& context, const SandboxOptions& options,
   for (const NodeAddress& node : config->nodes) TRY(processes.start(node.name, folder / "nodes" / node.name));
   TRY_ASSIGN(const auto ready, wait_ready(folder, *config, processes, signals));
   if (!ready) return ExitCode::kOk;
-  TRY_ASSIGN(const auto tour, sandbox_has_sample(folder) ? load_sample(context, folder, run) : Result<std::string>());
+  TRY_ASSIGN(const auto tour, load_sandbox_sample(context, folder, run));
   if (wait_for_stop_signal(signals)) return ExitCode::kOk;
   print_sandbox(context, *config, folder, example, tour);
   while (!wait_for_stop_signal(signals)) TRY(processes.check());
@@ -198,7 +217,7 @@ CommandResult run_sandbox(const Context& context, const SandboxOptions& options,
 }
 
 CommandResult run_load_sample(const Context& context, const RunCommand& run) {
-  TRY_ASSIGN(const auto tour, load_sample(context, context.options.home, run));
+  TRY_ASSIGN(const auto tour, load_sample(context, context.options.home, SampleTour::kBasic, run));
   context.print(json::object{{"text", tour}}, tour);
   return ExitCode::kOk;
 }
@@ -223,6 +242,9 @@ void add_sandbox_command(CLI::App& app, Context& context, const RunCommand& run)
                   "importer can read them");
   start->add_flag("--sample", options->sample,
                   "Fill a new sandbox with invented companies, mines and shipments; implies --unconnected");
+  start->add_flag("--pilot", options->pilot,
+                  "Give a new sandbox the settings of a real network: only members can read it, and importing traders "
+                  "acknowledge goods before their office confirms receipt; implies --sample and --confidential");
   // This hidden command is for the quickstart, which runs its own nodes.
   auto* load = sandbox->add_subcommand("load-sample", "Load the sample into the quickstart's network")->group("");
   // The released form of the command has no `start`. The empty group hides its option from the help.

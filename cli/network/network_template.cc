@@ -20,6 +20,7 @@
 #include "proto/base/types.h"
 #include "proto/base/wall_clock.h"
 #include "proto/genesis/parameters.h"
+#include "proto/genesis/two_months.h"
 #include "proto/rules_features.h"
 #include "proto/text/message_json.h"
 
@@ -32,6 +33,7 @@ namespace json = boost::json;
 constexpr std::uint32_t kGenesisFormat = 1;
 constexpr std::size_t kSimpleTraders = 3;
 constexpr std::int64_t kSimpleLotCenticarats = 100'000'000;
+constexpr std::int64_t kPilotLotCenticarats = 150'000;
 constexpr std::string_view kMidnight = "T00:00:00Z";
 /// The value that deploy/package/scheme.toml has wherever the founders must enter their own.
 constexpr std::string_view kTemplatePlaceholder = "EDIT ME";
@@ -541,6 +543,16 @@ NetworkTemplate simple_network(std::size_t nodes, const std::string& clock, std:
   genesis.mutable_chair()->set_chair(std::string(kKnown.at(nodes > 1 ? 1 : 0).code));
   genesis.mutable_chair()->set_term(kSimpleTerm);
   return result;
+}
+
+Result<void> apply_pilot_settings(NetworkTemplate& network) {
+  v1::Genesis& genesis = *network.genesis;
+  genesis.set_log_readers(v1::LOG_READERS_MEMBERS);
+  genesis.mutable_parameters()->set_validity_days(kTwoMonthsDaysMax);
+  for (v1::GenesisParticipant& participant : *genesis.mutable_participants()) participant.clear_receipt_policies();
+  for (v1::GenesisLot& lot : *genesis.mutable_lots()) lot.set_weight_centicarats(kPilotLotCenticarats);
+  network.local_programs_need_key = true;
+  return require_confidential_values(network);
 }
 
 }  // namespace kimberlite::cli

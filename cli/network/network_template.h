@@ -36,6 +36,7 @@ struct NetworkTemplate {
   bool states_rules = false;              ///< If false, `genesis` has kDefaultRulesVersion.
   const ParticipantList* list = nullptr;  ///< the shipped list that supplies the other participants, or null
   std::set<std::string> stated = {};      ///< the template's keys, such as "clock" and "parameters.validity_days"
+  bool local_programs_need_key = false;   ///< If false, they can read a members-only log from a local node.
 };
 
 /// Adds each participant of a shipped list (participant_list.h) that `genesis` does not name, as not connected. Skips
@@ -87,6 +88,12 @@ v1::Genesis founding_defaults();
 /// `clock` is "wall" or "replay". `begin` is the genesis time, at which a replay clock starts, and defaults to now.
 /// REQUIRES: 1 <= nodes <= kSimpleNodesMax.
 NetworkTemplate simple_network(std::size_t nodes, const std::string& clock, std::optional<TimeMs> begin = std::nullopt);
+
+/// Gives a simple_network() the settings of a network that governments found with the shipped template: a members-only
+/// log, confidential values, two months of validity and no stated receipt policy. Its nodes treat a browser on their
+/// own machine like any other visitor, and its opening stock has the size of a shipment. Fails as
+/// require_confidential_values() does.
+Result<void> apply_pilot_settings(NetworkTemplate& network);
 
 }  // namespace cli
 }  // namespace kimberlite

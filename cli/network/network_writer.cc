@@ -111,7 +111,8 @@ std::string localhost_name(const std::string& code, const std::string& http) {
   return absl::AsciiStrToLower(code) + ".localhost" + http.substr(http.rfind(':'));
 }
 
-std::string node_toml(const std::string& code, const std::string& peer, const NodeAddress& node) {
+std::string node_toml(const NetworkTemplate& wanted, const std::string& code, const std::string& peer,
+                      const NodeAddress& node) {
   std::ostringstream text;
   text << "# Settings for the validator node of " << code << ". Paths are relative to this file's folder.\n"
        << "[node]\nparticipant = \"" << code << "\"\nkey_file = \"node.key\"\ndata_dir = \"data\"\n"
@@ -120,6 +121,7 @@ std::string node_toml(const std::string& code, const std::string& peer, const No
        << "public_address = \"http://" << localhost_name(code, node.http) << "\"\n\n"
        << "[log]\nlevel = \"info\"\nformat = \"text\"\n\n"
        << "[limits]\npool_envelopes_max = 20000\n";
+  if (wanted.local_programs_need_key) text << "\n[access]\nreaders = []\n";
   return text.str();
 }
 
@@ -133,7 +135,8 @@ Result<void> check_folder(const std::filesystem::path& folder) {
   return {};
 }
 
-Result<void> write_nodes(const NewNetwork& network, const NewKeys& keys, const std::filesystem::path& folder) {
+Result<void> write_nodes(const NetworkTemplate& wanted, const NewNetwork& network, const NewKeys& keys,
+                         const std::filesystem::path& folder) {
   for (const auto& participant : network.genesis.genesis->participants()) {
     if (!has_node(keys, participant.code())) continue;
     const auto node_folder = folder / "nodes" / participant.code();
@@ -147,13 +150,14 @@ Result<void> write_nodes(const NewNetwork& network, const NewKeys& keys, const s
       return fail(Reason::STORE_IO, (folder / "keys" / file).string(),
                   "cannot create the symbolic link: " + status.message());
     const std::string text =
-        node_toml(participant.code(), participant.node_address(), *network.client.find(participant.code()));
+        node_toml(wanted, participant.code(), participant.node_address(), *network.client.find(participant.code()));
     TRY(write_new_file(node_folder / "kimberlited.toml", text));
   }
   return {};
 }
 
-Result<void> write_all(const NewNetwork& network, const NewKeys& keys, const std::filesystem::path& folder) {
+Result<void> write_all(const NetworkTemplate& wanted, const NewNetwork& network, const NewKeys& keys,
+                       const std::filesystem::path& folder) {
   TRY(make_folder(folder));
   for (const auto& [file, key] : keys) {
     if (file.ends_with(kNodeKeyFile)) continue;  // write_nodes saves the node keys.
@@ -161,7 +165,7 @@ Result<void> write_all(const NewNetwork& network, const NewKeys& keys, const std
   }
   TRY(write_new_file(folder / "genesis.json", network.genesis.bytes));
   if (!network.client.nodes.empty()) TRY(write_new_file(folder / "client.toml", format_client_config(network.client)));
-  return write_nodes(network, keys, folder);
+  return write_nodes(wanted, network, keys, folder);
 }
 
 Result<void> write_viewing_keys(const NewViewingKeys& viewing_keys, const NewKeys& keys,
@@ -189,7 +193,7 @@ Result<NewNetwork> write_network(const NetworkTemplate& wanted, const std::files
   TRY_ASSIGN(auto document, parse_genesis(format_genesis(genesis)));
   NewNetwork network{
       .genesis = std::move(document), .client = client_config(genesis, keys, base_port), .keys = keys.size()};
-  TRY(write_all(network, keys, folder));
+  TRY(write_all(wanted, network, keys, folder));
   TRY(write_viewing_keys(viewing_keys, keys, folder));
   return network;
 }
