@@ -88,7 +88,7 @@ function listPage(show: (context: Context, page: HTMLElement) => Promise<void>):
 const pages: Record<string, {show: Page, title?: TextKey, under?: string, live?: boolean, needsKey?: boolean}> = {
   '': {show: (ledger, page) => showFront(Promise.resolve(ledger), page)},
   today: {show: showToday, title: 'nav_queue', live: true, needsKey: true},
-  new: {show: showNew, title: 'new_title', under: 'certificates', needsKey: true},
+  new: {show: showNew, title: 'queue_new_certificate', under: 'certificates', needsKey: true},
   stock: {show: showStock, title: 'nav_stock', needsKey: true},
   apply: {show: showApply, title: 'apply_title', under: 'my', needsKey: true},
   application: {show: showApplication, needsKey: true},

@@ -103,7 +103,7 @@ const buttons = [
   'register_all',
   'register_correct',
   'register_empty',
-  'register_open',
+  'file_choose',
   'register_sign',
   'remove',
   'several_sign',

@@ -36,7 +36,7 @@ function filterForm(filter: Filter): HTMLElement {
         field(translate('activity_search'), input('search', 'text')),
         field(
             translate('activity_kind'),
-            h('select', {name: 'kind'}, h('option', {value: ''}, translate('find_all')), kinds)),
+            h('select', {name: 'kind'}, h('option', {value: ''}, translate('library_all')), kinds)),
         field(translate('activity_from'), from), field(translate('activity_to'), to),
         h('button', {type: 'submit', class: 'primary'}, translate('find')));
   return form;

@@ -25,7 +25,7 @@ function actionOf(entry: ActivityEntry, isolate = (text: string) => text): strin
 /// Returns pairs of a label and a value. A value has a text only in a field whose values are codes.
 function pairsOf(values: ActivityValues = {}): [string, string][] {
   const valueOf = (field: string, value: string|number|boolean) => typeof value === 'boolean' ?
-      translate(value ? 'activity_yes' : 'activity_no') :
+      translate(value ? 'option_yes' : 'option_no') :
       optionalText(`activity_value_${field}_${value}`) ?? String(value);
   return Object.entries(values)
       .filter(([, value]) => value !== '')
@@ -53,7 +53,7 @@ function actionCell(entry: ActivityEntry): Child {
   const isolate = document.dir === 'rtl' ? (text: string) => `\u2068${text}\u2069` : undefined;
   return [
     withWholeCodes(actionOf(entry, isolate)),
-    entry.reason ? h('small', {}, translate('activity_reason'), ': ', h('bdi', {}, entry.reason)) : null,
+    entry.reason ? h('small', {}, translate('field_cause'), ': ', h('bdi', {}, entry.reason)) : null,
     entry.erased ? h('small', {}, translate('activity_erased')) : null
   ];
 }
@@ -65,7 +65,7 @@ export function activityTable(entries: ActivityEntry[]): HTMLElement {
           [
             {label: translate('activity_time'), cell: ({at}) => moment(at), isUnlabelled: true},
             {label: translate('activity_who'), cell: personCell},
-            {label: translate('activity_what'), cell: actionCell},
+            {label: translate('list_action'), cell: actionCell},
             {label: translate('activity_before'), cell: ({before}) => valuesCell(before)},
             {label: translate('activity_after'), cell: ({after}) => valuesCell(after)},
           ],
@@ -79,16 +79,16 @@ export function activityRows(entries: ActivityEntry[]): string[][] {
     ['activity_entry', ({id}) => String(id)],
     ['activity_time', ({at}) => at],
     ['activity_who', ({name}) => name],
-    ['activity_role', roleOf],
+    ['person_role', roleOf],
     ['activity_field_holder', ({holder}) => holder],
-    ['activity_public_key', ({public_key: key}) => key],
-    ['activity_what', (entry) => actionOf(entry)],
+    ['field_public_key', ({public_key: key}) => key],
+    ['list_action', (entry) => actionOf(entry)],
     ['activity_code', ({action}) => action],
     ['activity_subject', ({subject}) => subject],
     ['activity_before', ({before}) => text(before)],
     ['activity_after', ({after}) => text(after)],
-    ['activity_reason', ({reason}) => reason],
-    ['activity_erased', ({erased}) => erased ? translate('activity_yes') : undefined],
+    ['field_cause', ({reason}) => reason],
+    ['activity_erased', ({erased}) => erased ? translate('option_yes') : undefined],
   ];
   return [
     columns.map(([label]) => translate(label)), ...entries.map((entry) => columns.map(([, cell]) => cell(entry) ?? ''))

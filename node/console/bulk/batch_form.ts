@@ -70,14 +70,14 @@ export function identityColumn<R extends {parcel: Parcel}>({kind: {side}, countr
       [h('b', {class: 'whole'}, numberOf({parcel})),
        h('small', {}, countries.get(String(parcel[side === 'importer' ? 'exporter' : 'importer']))),
        h('small', {}, h('bdi', {}, companies.of(parcel, side)))];
-  return {label: translate('batch_certificate'), isUnlabelled: true, cell};
+  return {label: translate('list_certificate'), isUnlabelled: true, cell};
 }
 
 const parcelsLine = (parcels: Cell) => parcels ? h('small', {}, translateCount('my_parcels', Number(parcels))) : null;
 
 export function declaredColumn<R extends {parcel: Parcel}>(): Column<R> {
   return {
-    label: translate('batch_declared'),
+    label: translate('list_declared'),
     isNumber: true,
     cell: ({parcel}) => [amount(parcel['weight_centicarats']), parcelsLine(parcel['parcels'])]
   };
@@ -233,11 +233,11 @@ export class BatchForm {
       return [...known, {label: translate('field_seals'), cell: ({inputField}) => inputField}];
     return [
       ...known, reportedColumn(), {label: translate('batch_weighed'), cell: ({inputField}) => inputField},
-      {label: translate('batch_parcels'), cell: ({parcelsField}) => parcelsField}, {
-        label: translate('compare_seals'),
+      {label: translate('field_counted_parcels'), cell: ({parcelsField}) => parcelsField}, {
+        label: translate('list_seals'),
         cell: ({seals, parcel}) => [seals.element, h('small', {}, wholeWords(parcel['seals']))]
       },
-      {label: translate('batch_value'), cell: ({usdField}) => usdField}
+      {label: translate('list_value'), cell: ({usdField}) => usdField}
     ];
   }
 

@@ -109,7 +109,7 @@ function weightColumns(sum: (value: (entry: Checked) => number) => number): Colu
       total: amount(sum(({centicarats = 0}) => centicarats))
     },
     {label: translate('batch_difference'), isNumber: true, cell: difference, total: signedAmount(sum(differenceOf))}, {
-      label: translate('batch_parcels'),
+      label: translate('field_counted_parcels'),
       isNumber: true,
       cell: ({parcels, parcel}) => parcels === undefined ?
           h('span', {class: 'soft'}, translate('not_reported')) :
@@ -127,7 +127,7 @@ function valueColumn(
   const cell = (entry: Checked) =>
       entry.row && (isUnknown(entry) ? translate('confidential_short') : amount(cents(entry)));
   return {
-    label: translate('batch_value'),
+    label: translate('list_value'),
     isNumber: true,
     cell,
     total: ready.some(isUnknown) ? null : amount(sum(cents))
@@ -165,7 +165,7 @@ function entryTable(batch: Batch, all: Checked[], ready: Checked[], {change}: Ex
   const columns: Column<Checked>[] = [
     {...identity, cell: (entry) => [identity.cell(entry), exporterLine(batch, entry)], total: translate('batch_total')},
     ...batch.kind.noun === 'shipments' ? [{label: translate('field_importer_trader'), cell: consignee}] : [],
-    {label: translate('compare_seals'), cell: sealsText},
+    {label: translate('list_seals'), cell: sealsText},
     {...declaredColumn(), total: amount(sum(({parcel}) => Number(parcel['weight_centicarats'])))},
     ...batch.kind.noun === 'receipts' ? [...weightColumns(sum), valueColumn(batch, ready, sum)] : [],
     concernsColumn(({assessment}) => assessment), {label: translate('batch_result'), cell: result}

@@ -72,7 +72,7 @@ class RegisterImport {
       this.element.querySelector('.ready')?.remove();
       this.element.querySelector('.file-error')?.remove();
       this.element.prepend(progress);
-      showProgress(progress, translate('register_reading'));
+      showProgress(progress, translate('file_reading'));
       const reading = await this.register.read(this.request);
       const fields = await this.fieldsOf(reading);
       if (!isCurrent()) return;
@@ -208,7 +208,7 @@ export function registerUpload(ledger: Ledger): HTMLElement {
     void openFile(ledger, place, files);
   };
   const [input, choose] =
-      fileChooser({id: 'register', accept: accepted}, translate('register_open'), open, 'btn primary');
+      fileChooser({id: 'register', accept: accepted}, translate('file_choose'), open, 'btn primary');
   const drop = (event: Event) => {
     event.preventDefault();
     open(...(event as DragEvent).dataTransfer?.files ?? []);

@@ -74,7 +74,7 @@ export function namesCard(ledger: Ledger, rows: Row[], office: CompanyNames): Ch
   if (openRows(rows).length === 0) saving.append(saveButton(ledger, rows, 'register_names_save', saving));
   const content = [
     padded(h('p', {}, translate('register_names_text')), saving),
-    nameTable('trader_id_label', companies, ({trader}) => trader, office),
+    nameTable('field_trader', companies, ({trader}) => trader, office),
     nameTable('list_certificate', foreign, ({number}) => number, office)
   ];
   return card(translate('register_names'), content, null, 'office-names');

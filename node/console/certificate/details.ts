@@ -55,22 +55,19 @@ export function detailsCard(contents: Contents): HTMLElement {
       translate('details_title'),
       [
         facts([
-          [translate('details_exporter'), party(contents, 'exporter')],
-          [translate('details_importer'), party(contents, 'importer')],
+          [translate('paper_exporter'), party(contents, 'exporter')],
+          [translate('paper_importer'), party(contents, 'importer')],
           [translate('details_type'), certificate['basis'] && capitalized(translateName(String(certificate['basis'])))],
-          [
-            translate('details_origin'),
-            originsText(originsIn(certificate), (code) => territoryName(code, participants))
-          ],
+          [translate('paper_origin'), originsText(originsIn(certificate), (code) => territoryName(code, participants))],
           [translate('field_zone'), certificate['zone']],
           [translate('field_sources'), certificate['allocated'] ? translate('allocated_mark') : null],
-          [translate('details_goods'), goods.length > 0 ? h('ul', {}, goods.map(goodsLine)) : null],
+          [translate('goods'), goods.length > 0 ? h('ul', {}, goods.map(goodsLine)) : null],
           [
             translate('details_value'),
             value(contents, 'declared', certificate['value_cents'], certificate['weight_centicarats'])
           ],
           [
-            translate('details_value_received'),
+            translate('field_receipt_usd'),
             received ?
                 value(contents, 'received', certificate['received_value_cents'], certificate['received_centicarats']) :
                 null

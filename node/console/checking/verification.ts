@@ -87,7 +87,7 @@ export function verifiedMark(
     isAnotherNetwork(chainId) ? alertBox('attention', translate('trust_network')) : null,
     h('details', {},
       h('summary', {class: 'verified'}, icon('shield'), ' ', translate(headline), ' ',
-        h('u', {}, translate('list_details'))),
+        h('u', {}, translate('record_details'))),
       h('small', {}, translate('verified_block', {count: count(signers.length), block: count(String(height))})),
       h('small', {}, details),
       h('small', {title: chainId}, translate('trust_fingerprint', {digits: chainId.slice(0, 16)}))),

@@ -61,9 +61,9 @@ export function summaryCard({certificate, writeOff, names, lastEntry}: Subject):
   ];
   return card(translate('correct_this_certificate'), facts([
                 [translate('changed_state'), stateTag(certificate['state'])],
-                [translate('details_goods'), `${carats(certificate['weight_centicarats'])} · ${parcels}`],
-                [translate('details_exporter'), party('exporter')],
-                [translate('details_importer'), party('importer')],
+                [translate('goods'), `${carats(certificate['weight_centicarats'])} · ${parcels}`],
+                [translate('paper_exporter'), party('exporter')],
+                [translate('paper_importer'), party('importer')],
                 [translate('field_sources'), certificate['allocated'] ? translate('allocated_mark') : null],
                 [translate('correct_last_entry'), last],
               ]));

@@ -78,7 +78,7 @@ class CustodyPage {
         this.sections,
         h('section', {class: 'card pad row custody-evidence'}, this.verification,
           h('p', {class: 'soft noprint'}, translate('custody_file'), ' ', this.aboutFile, ' ',
-            link('/verify', translate('custody_verify_file')))));
+            link('/verify', translate('front_verify')))));
     if (this.chain.steps.length <= automaticStepsMax) return void this.verifyOnce();
     replace(this.verification, h('p', {}, translate('custody_unverified')), this.verifyButton());
   }

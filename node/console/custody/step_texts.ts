@@ -25,7 +25,7 @@ export interface Mark {
 }
 
 const kindNames: Record<Step['kind'], TextKey> = {
-  certificate: 'mining_certificate',
+  certificate: 'evidence_certificate',
   lot: 'chain_lot',
   purchase: 'mining_purchase',
   production: 'mining_production',

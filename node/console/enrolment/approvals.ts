@@ -35,8 +35,8 @@ function keyCard(title: TextKey, trader: Trader, name: string, publicKey: string
       personWithKey(trader.people, publicKey) ?? trader.invitations.find((one) => one.public_key === publicKey)?.person;
   return card(
       translate(title), facts([
-        ...personFacts(person), [translate('company_label'), h('bdi', {}, name)],
-        [translate('trader_id_label'), trader.id], ...more, [translate('public_key_label'), h('code', {}, publicKey)]
+        ...personFacts(person), [translate('list_company'), h('bdi', {}, name)], [translate('field_trader'), trader.id],
+        ...more, [translate('field_public_key'), h('code', {}, publicKey)]
       ]));
 }
 

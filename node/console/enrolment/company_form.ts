@@ -18,8 +18,8 @@ export function nameFields(company?: Company): CompanyFields<Pick<Company, 'name
   const address = h('textarea', {name: 'address', rows: 3, autocomplete: 'off', dir: 'auto'}, company?.address);
   return {
     fields: [
-      field(translate('company_name_label'), name, {hint: translate('company_name_hint')}),
-      field(translate('company_address_label'), address, {isOptional: true})
+      field(translate('paper_party_name'), name, {hint: translate('company_name_hint')}),
+      field(translate('paper_party_address'), address, {isOptional: true})
     ],
     controls: {name, address},
     read: () => ({name: name.value.trim(), address: address.value.trim()}),
@@ -40,7 +40,7 @@ export function contactFields(
   return {
     fields: [
       field(translate('company_email_label'), email, {isOptional: true}),
-      field(translate('company_phone_label'), phone, {isOptional: true}), sendsMail ? notifications : null
+      field(translate('field_contact_phone'), phone, {isOptional: true}), sendsMail ? notifications : null
     ],
     controls: {email, phone},
     read: () =>

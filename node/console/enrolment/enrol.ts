@@ -90,7 +90,7 @@ async function showForm(ledger: Ledger, page: HTMLElement, invitation: Invitatio
   };
   const details = facts([
     ...personFacts(person),
-    isForOfficer ? [translate('person_role'), roleName(invitation)] : [translate('company_label'), h('bdi', {}, name)],
+    isForOfficer ? [translate('person_role'), roleName(invitation)] : [translate('list_company'), h('bdi', {}, name)],
     [
       translate(isForOfficer ? 'person_signs_for' : 'invited_by'),
       [country, office === participant ? null : h('small', {}, office)]

@@ -33,7 +33,7 @@ function idField({key}: Ledger, traders: Trader[]): CompanyFields<string> {
     if (!/^[A-Z0-9-]{1,32}$/.test(read())) return [{control, message: translate('trader_id_invalid')}];
     return traders.some(({id}) => id === read()) ? [{control, message: translate('trader_id_taken')}] : [];
   };
-  const fields = field(translate('trader_id_label'), control, {hint: translate('trader_id_hint')});
+  const fields = field(translate('field_trader'), control, {hint: translate('trader_id_hint')});
   return {fields, controls: {trader: control}, read, errors};
 }
 

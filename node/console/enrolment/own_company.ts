@@ -25,8 +25,8 @@ import {actionButtons} from './steps';
 
 function identityCard({name, address}: Company): HTMLElement {
   const details = facts([
-    [translate('company_name_label'), h('bdi', {}, name)],
-    [translate('company_address_label'), address && h('bdi', {class: 'lines'}, address)]
+    [translate('paper_party_name'), h('bdi', {}, name)],
+    [translate('paper_party_address'), address && h('bdi', {class: 'lines'}, address)]
   ]);
   return h('div', {class: 'card'}, details, h('footer', {}, h('small', {}, translate('office_changes_name'))));
 }
@@ -34,8 +34,7 @@ function identityCard({name, address}: Company): HTMLElement {
 function traderIdCard({holder}: Key): HTMLElement {
   const id = h('b', {class: 'trader-id', dir: 'ltr'}, holder);
   const copy = h('div', {class: 'row'}, id, copyButton(translate('copy_trader_id'), id));
-  return card(
-      translate('trader_id_label'), padded(copy, h('p', {class: 'soft'}, translate('trader_id_for_exporters'))));
+  return card(translate('field_trader'), padded(copy, h('p', {class: 'soft'}, translate('trader_id_for_exporters'))));
 }
 
 function contactsForm(ledger: Ledger, company: Company, sendsMail: boolean): HTMLElement {

@@ -105,5 +105,5 @@ function editPerson(ledger: Ledger, person: Person): void {
 export function editButton(ledger: Ledger, person: Person|undefined, button: ActionButton): HTMLElement|null {
   if (!person?.can_change.some((part) => person.name || part === 'name')) return null;
   const edit = () => editPerson(ledger, person);
-  return button(person.name ? 'person_edit' : 'person_add_name', edit, 'link', displayName(person));
+  return button(person.name ? 'application_edit' : 'person_add_name', edit, 'link', displayName(person));
 }

@@ -33,7 +33,7 @@ export async function reviewRemoval(ledger: Ledger, person: Person): Promise<voi
   const warnings = await Promise.all(events.map((event) => warningsAbout(ledger, event)));
   const details = facts([
     ...personFacts(person), [translate('person_signs_for'), person.holder],
-    [translate('public_key_label'), events.map(({public_key: key}) => h('p', {}, h('code', {}, key)))]
+    [translate('field_public_key'), events.map(({public_key: key}) => h('p', {}, h('code', {}, key)))]
   ]);
   await reviewExactEvents(ledger, events, {
     title: translate('removal_title', {name}),

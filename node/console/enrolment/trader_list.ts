@@ -41,16 +41,16 @@ function contactCell({company}: Trader): Child {
 
 function reviewLink({id, status}: Listed): Child {
   const needsReview = status === 'submitted' || status === 'needs_second_approval';
-  return needsReview ? h('a', {href: traderPage(id), class: 'btn'}, translate('review_enrolment')) : null;
+  return needsReview ? h('a', {href: traderPage(id), class: 'btn'}, translate('queue_review')) : null;
 }
 
 function table(rows: Listed[]): Child {
   const action = translate('actions');
   const columns: Column<Listed>[] = [
-    {label: translate('company_label'), cell: nameCell, isUnlabelled: true},
-    {label: translate('trader_id_label'), cell: ({id}) => h('span', {class: 'whole'}, id)},
+    {label: translate('list_company'), cell: nameCell, isUnlabelled: true},
+    {label: translate('field_trader'), cell: ({id}) => h('span', {class: 'whole'}, id)},
     {label: translate('contact_column'), cell: contactCell, isUnlabelled: true},
-    {label: translate('trader_status_label'), cell: ({status}) => statusTag(status)},
+    {label: translate('record_state'), cell: ({status}) => statusTag(status)},
     {label: action, header: h('span', {class: 'sr'}, action), cell: reviewLink, isUnlabelled: true, isNumber: true},
   ];
   return dataTable(columns, rows);
@@ -70,7 +70,7 @@ function listCard(all: Listed[]): HTMLElement {
       'input', {type: 'search', name: 'filter', class: 'grow', placeholder: label, 'aria-label': label, input: update});
   const present = traderStatuses.filter((one) => all.some((trader) => trader.status === one));
   const status: HTMLSelectElement =
-      h('select', {name: 'status', 'aria-label': translate('trader_status_label'), change: update},
+      h('select', {name: 'status', 'aria-label': translate('record_state'), change: update},
         h('option', {value: ''}, translate('all_trader_statuses')),
         present.map((value) => h('option', {value}, statusLabel(value))));
   update();

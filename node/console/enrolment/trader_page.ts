@@ -77,9 +77,9 @@ function detailsCard({ledger, trader, directory, button}: View): HTMLElement {
   const given = (text: string, dir: string) =>
       text ? h('bdi', {class: 'lines', dir}, text) : translate('detail_not_given');
   const content = !company ? emptyState(translate('no_company_details')) : facts([
-    [translate('company_address_label'), given(company.address, 'auto')],
+    [translate('paper_party_address'), given(company.address, 'auto')],
     [translate('company_email_label'), given(company.email, 'ltr')],
-    [translate('company_phone_label'), given(company.phone, 'ltr')],
+    [translate('field_contact_phone'), given(company.phone, 'ltr')],
     [translate('mail_notifications_label'), directory.sendsMail ? notifications : null]
   ]);
   const edit = button(company ? 'edit_details' : 'add_details', () => editCompany(ledger, directory, trader), 'link');
@@ -112,9 +112,9 @@ function keysCard(view: View): HTMLElement {
   const action = translate('actions');
   const columns: Column<Row<'keys'>>[] = [
     ...hasOfficeRecords ? [{label: translate('person_column'), cell: holder, isUnlabelled: true}] : [],
-    {label: translate('public_key_label'), cell: keyLink},
+    {label: translate('field_public_key'), cell: keyLink},
     {label: translate('key_registered_column'), cell: (key) => day(key['registered'])},
-    {label: translate('trader_status_label'), cell: status},
+    {label: translate('record_state'), cell: status},
     {label: action, header: h('span', {class: 'sr'}, action), cell: (key) => keyActions(view, key), isUnlabelled: true},
   ];
   const keys = [...trader.keys].sort(

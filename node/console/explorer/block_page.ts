@@ -65,7 +65,7 @@ export async function showBlockPage(context: Context, page: HTMLElement, subject
   }
   const {height} = block;
   const actions = neighbours(
-      translate('blocks_title'), height > 1 && [`/block/${height - 1}`, translate('block_previous')],
+      translate('blocks_title'), height > 1 && [`/block/${height - 1}`, translate('block_parent')],
       height < ledger.status.final_height && [`/block/${height + 1}`, translate('block_next')]);
   replace(
       page, back, pageHead(titleOf(height), {lead, actions}), epochNotice(block), details(context, block),

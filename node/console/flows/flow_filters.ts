@@ -15,7 +15,7 @@ export type Filters = Record<Dimension, string>;
 export const dimensionLabels: Record<Dimension, TextKey> = {
   origin: 'shares_origin',
   importer: 'list_importing_country',
-  exporter: 'list_exporting_country',
+  exporter: 'field_exporter',
   period: 'flows_period',
 };
 

@@ -28,7 +28,7 @@ const listColumns = ['kind', 'in_stock', 'participant', 'state'] as const;
 type ListFilter = Partial<Record<typeof listColumns[number], string>>;
 
 const lists: [TextKey, ListFilter][] =
-    [['find_all', {}], ['nav_certificates', {kind: 'certificate'}], ['stones_remaining', {in_stock: '1'}]];
+    [['library_all', {}], ['nav_certificates', {kind: 'certificate'}], ['stones_remaining', {in_stock: '1'}]];
 
 const matching = (rows: Sum<'holdings'>[], filter: ListFilter) => rows.filter(
     (row) => Object.entries(filter).every(([column, value]) => String(row[column as keyof ListFilter]) === value));
@@ -193,7 +193,7 @@ class StonesPage {
     return h(
         'div', {id: 'stone-charts', class: 'cols'},
         chart('stones_in_stock', capitalized(translateName('participant')), stocks),
-        chart('stones_by_state', translate('list_status'), states));
+        chart('stones_by_state', translate('record_state'), states));
   }
 
   private columns(assessments: Assessments): Column<Row<'holdings'>>[] {
@@ -211,7 +211,7 @@ class StonesPage {
     return [
       {label: translate('chain_record'), cell: recordCell, isUnlabelled: true},
       {label: translate('stones_place'), cell: place},
-      {label: translate('list_status'), cell: status},
+      {label: translate('record_state'), cell: status},
       {label: translate('stones_whole_ct'), cell: (row) => amount(row['weight_centicarats']), isNumber: true},
       {label: translate('stones_share_ct'), cell: share, isNumber: true},
       {label: translate('stones_left_ct'), cell: (row) => weightCell(partOf([row], 'left')), isNumber: true},

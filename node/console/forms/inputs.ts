@@ -192,7 +192,7 @@ function checkboxInput(slot: Slot): Input {
 
 /// Renders the unit of an amount, and makes screen readers announce it with the input.
 function addUnit(input: HTMLInputElement, {json}: Field): void {
-  const unit = h('span', {id: `${input.id}-unit`}, translate(json === 'usd' ? 'unit_dollars' : 'unit_carats'));
+  const unit = h('span', {id: `${input.id}-unit`}, translate(json === 'usd' ? 'usd' : 'carats'));
   input.after(unit);
   input.setAttribute('aria-describedby', `${unit.id} ${input.getAttribute('aria-describedby')}`);
 }

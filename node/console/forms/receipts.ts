@@ -89,6 +89,6 @@ export async function loadFigures(
   const importer = companies.of(certificate, 'importer');
   return (typed) => card(translate('figures_compared'), [
            comparison({...certificate, seals: parcel?.['seals']}, tolerance, byOffice(typed)),
-           importer ? h('footer', {}, translate('details_importer'), ': ', h('b', {}, h('bdi', {}, importer))) : null
+           importer ? h('footer', {}, translate('paper_importer'), ': ', h('b', {}, h('bdi', {}, importer))) : null
          ]);
 }

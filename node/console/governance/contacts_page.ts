@@ -44,7 +44,7 @@ function rowButtons(context: Context, contact: Row<'contacts_offices'>): Child {
       h('button', {type: 'button', class: 'link', 'aria-label': `${translate(text)}: ${contact['name']}`, click},
         translate(text));
   return h(
-      'div', {class: 'row noprint'}, button('contact_change', () => openForm(context, publish, fixed, values)),
+      'div', {class: 'row noprint'}, button('batch_change', () => openForm(context, publish, fixed, values)),
       button('contact_withdraw', () => openForm(context, withdraw, fixed)));
 }
 
@@ -84,7 +84,7 @@ function directory(context: Context, contacts: Row<'contacts_offices'>[]): HTMLE
     address('field_contact_website', 'website')
   ];
   if (contacts.some((one) => mayChange(context, one)))
-    columns.push({label: translate('contact_actions'), isUnlabelled: true, cell: (row) => rowButtons(context, row)});
+    columns.push({label: translate('actions'), isUnlabelled: true, cell: (row) => rowButtons(context, row)});
   return dataTable(columns, contacts);
 }
 

@@ -192,7 +192,7 @@ export function askReason(
     return navigate('/today?list=applications');
   };
   const hint = translate(`application_${action}_hint`);
-  const fields = [field(translate('application_reason'), reason, {hint}), inspected?.element];
+  const fields = [field(translate('field_cause'), reason, {hint}), inspected?.element];
   const form = formCard(saved, fields, translate(`application_${action}_send`), decline);
   openForm(translate(`application_${action}_title`, {id}), context.names.ofTrader(trader), form);
   reason.focus();

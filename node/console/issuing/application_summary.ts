@@ -25,7 +25,7 @@ export function typedFacts(pairs: [string, string][]): HTMLElement {
 function partyFacts({countries, names}: FormContext, {event, consignee}: ApplicationContent): [string, string][] {
   const destination = textOf(event['importer']);
   return [
-    [translate('exporter_company'), names.ofTrader(textOf(event['exporter_trader']))],
+    [translate('list_exporter'), names.ofTrader(textOf(event['exporter_trader']))],
     [translate('destination'), countries.get(destination) ?? destination],
     [translate('consignee_name'), consignee.name],
     [translate('consignee_address'), consignee.address],
@@ -36,9 +36,9 @@ function partyFacts({countries, names}: FormContext, {event, consignee}: Applica
 function originFacts({countries}: FormContext, event: Fields): [string, string][] {
   const unstated = event['allocated'] ? translate('declared_none') : '';
   return [
-    [translate('basis_label'), translate(event['basis'] === 'reexport' ? 'basis_reexport' : 'basis_production')],
-    [translate('origin_country'), statedOrigins(event, countries) || unstated],
-    [translate('origin_zone'), textOf(event['zone'])],
+    [translate('details_type'), translate(event['basis'] === 'reexport' ? 'basis_reexport' : 'basis_production')],
+    [translate('paper_origin'), statedOrigins(event, countries) || unstated],
+    [translate('field_zone'), textOf(event['zone'])],
     [translate('field_sources'), event['allocated'] ? translate('allocated_mark') : ''],
   ];
 }
@@ -54,10 +54,10 @@ function goodsTable(event: Fields): HTMLElement {
   const code: Column<Fields> = {
     label: translate('goods_hs_code'),
     cell: ({hs}) => translateName(textOf(hs)),
-    total: lines.length === 1 ? undefined : translate('stock_total'),
+    total: lines.length === 1 ? undefined : translate('paper_total'),
     isUnlabelled: true
   };
-  return dataTable([code, figure(translate('goods_weight'), 'carats'), figure(translate('goods_value'), 'usd')], lines);
+  return dataTable([code, figure(translate('list_weight'), 'carats'), figure(translate('list_value'), 'usd')], lines);
 }
 
 function sourcesTable({stock, isTrader}: FormContext, sources: Fields[], showsBalance: boolean): HTMLElement {
@@ -86,7 +86,7 @@ export async function applicationSummary(
   const parcels = h('span', {class: 'soft'}, translate('goods_parcels_count', {parcels: textOf(event['parcels'])}));
   return [
     card(translate('section_parties'), typedFacts(partyFacts(context, content))),
-    card(translate('section_goods'), goodsTable(event), parcels),
+    card(translate('goods'), goodsTable(event), parcels),
     card(
         translate('section_origin'),
         [facts(originFacts(context, event)), sources.length > 0 ? sourcesTable(context, sources, isOpen) : null]),
@@ -105,8 +105,8 @@ function answersOf(context: FormContext, content: ApplicationContent): [string, 
   const sources = entriesOf(event['sources']).map((one) => [textOf(one['number']), formatted(one['carats'], carats)]);
   const listed = (lines: string[][]) => lines.map((parts) => parts.join(' · ')).join('\n');
   return [
-    ...partyFacts(context, content), [translate('section_goods'), listed(goods)],
-    [translate('goods_parcels'), textOf(event['parcels'])],
+    ...partyFacts(context, content), [translate('goods'), listed(goods)],
+    [translate('field_parcels'), textOf(event['parcels'])],
     ...originFacts(context, sources.length > 0 ? {basis: 'reexport', zone: event['zone'] ?? ''} : event),
     [translate('sources_title'), listed(sources)]
   ];

@@ -87,7 +87,7 @@ export class AttachmentField {
 
   /// A file that is refused before it has a digest would be refused again, so it gets no button to retry.
   private start(entry: Entry, chosen: File): void {
-    const retry = h('button', {type: 'button', click: () => this.start(entry, chosen)}, translate('attachment_retry'));
+    const retry = h('button', {type: 'button', click: () => this.start(entry, chosen)}, translate('try_again'));
     const end = (outcome: Child) => {
       entry.isUploading = false;
       replace(entry.status, outcome);

@@ -18,7 +18,7 @@ function goodsLine(values: Fields) {
   const value = textInput('', values['usd'], {inputmode: 'decimal'});
   const element =
       h('div', {class: 'field-row goods'}, field(translate('goods_hs_code'), code),
-        field(translate('goods_weight'), weight), field(translate('goods_value'), value));
+        field(translate('list_weight'), weight), field(translate('list_value'), value));
   return {element, controls: {code, weight_centicarats: weight, value_cents: value}};
 }
 type GoodsLine = ReturnType<typeof goodsLine>;
@@ -84,8 +84,8 @@ export function goodsSection(values: Fields, mayOmitPrices = false): Section&{
   for (const line of initialLines(values)) lines.add(goodsLine(line));
   update();
   const element = sectionOf(
-      'section_goods', mayOmitPrices ? h('small', {}, translate('correct_price_unknown')) : null, lines.element,
-      h('div', {class: 'row'}, add, total), field(translate('goods_parcels'), parcels));
+      'goods', mayOmitPrices ? h('small', {}, translate('correct_price_unknown')) : null, lines.element,
+      h('div', {class: 'row'}, add, total), field(translate('field_parcels'), parcels));
   element.addEventListener('input', update);
 
   const read = (answers: Answers) => {

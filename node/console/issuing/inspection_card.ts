@@ -39,9 +39,9 @@ function comparisons({carats, parcels, usd}: Inspection, {figures, tolerance}: R
     };
   };
   return [
-    {label: 'goods_weight', ...pair('carats', carats), format: amount},
-    {label: 'goods_parcels', ...pair('parcels', parcels), format: (hundredths) => count(hundredths / 100)},
-    {label: 'goods_value', ...pair('usd', usd), format: amount},
+    {label: 'list_weight', ...pair('carats', carats), format: amount},
+    {label: 'field_parcels', ...pair('parcels', parcels), format: (hundredths) => count(hundredths / 100)},
+    {label: 'list_value', ...pair('usd', usd), format: amount},
   ];
 }
 

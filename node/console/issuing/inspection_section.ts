@@ -47,7 +47,7 @@ export function inspectionSection(values: Fields, isOptional = false): Inspectio
     element: sectionOf(
         'inspection_title', h('p', {class: 'soft'}, translate('inspection_lead')),
         h('div', {class: 'field-row inspected'}, field(translate('inspection_weight'), weight, {isOptional}),
-          field(translate('inspection_parcels'), parcels, {isOptional}),
+          field(translate('field_counted_parcels'), parcels, {isOptional}),
           field(translate('inspection_value'), value, {isOptional: true})),
         field(translate('inspection_finding'), finding, {isOptional: true})),
     read: (answers) => {

@@ -44,8 +44,8 @@ export function numberSection(context: FormContext, defaults: Fields, given: Fie
   });
   const element = sectionOf(
       'section_number',
-      h('div', {class: 'field-row dates'}, field(translate('certificate_number'), number),
-        field(translate('date_of_issue'), issued), field(translate('date_of_expiry'), expires)),
+      h('div', {class: 'field-row dates'}, field(translate('paper_number'), number),
+        field(translate('paper_issued'), issued), field(translate('details_valid_until'), expires)),
       context.fields.has('late_cause') ? late : null);
   const read = (answers: Answers) => ({
     number: answers.required(number, 'certificate_number_missing', newNumber),

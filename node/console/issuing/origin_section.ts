@@ -18,9 +18,9 @@ function productionFields(context: FormContext, values: Fields): Section {
   const zone = textInput('zone', values['zone']);
   // A trader cannot read which areas are closed, so the zone is always in view, and its hint says when it is required.
   const element =
-      h('div', {class: 'stack'}, field(translate('origin_country'), origin),
+      h('div', {class: 'stack'}, field(translate('paper_origin'), origin),
         context.fields.has('zone') ?
-            field(translate('origin_zone'), zone, {hint: translate('origin_zone_hint'), isOptional: true}) :
+            field(translate('field_zone'), zone, {hint: translate('origin_zone_hint'), isOptional: true}) :
             null,
         context.fields.has('origins') ?
             h('details', {class: 'stack', open: origins.value !== ''}, h('summary', {}, translate('origin_more')),

@@ -153,7 +153,7 @@ export function partiesSection(
   nameField.append(consignee.notice);
   const element = sectionOf(
       asksExporter ? 'section_parties' : 'consignee',
-      asksExporter ? field(translate('exporter_company'), exporter, {hint: translate('exporter_hint')}) : null,
+      asksExporter ? field(translate('list_exporter'), exporter, {hint: translate('exporter_hint')}) : null,
       destinationField,
       storesNames ? [nameField, field(translate('consignee_address'), address, {isOptional: !isTrader})] :
                     h('small', {}, translate('consignee_not_stored')),

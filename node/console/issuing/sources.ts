@@ -20,7 +20,7 @@ function sourceLine(values: Fields) {
   const left = h('small');
   const topUp = h('button', {type: 'button', class: 'link', hidden: true});
   const element =
-      h('div', {class: 'field-row source'}, field(translate('source_number'), number),
+      h('div', {class: 'field-row source'}, field(translate('stock_lot'), number),
         field(translate('source_weight'), weight), h('div', {class: 'about row'}, left, topUp));
   return {element, controls: {number, weight_centicarats: weight}, left, topUp};
 }

@@ -44,7 +44,7 @@ export function stockPicker(
         cell: (lot) => [lotName(lot, false), owner(lot), chipsIfAny(assessments(lot.source))],
         isUnlabelled: true
       },
-       {label: translate('stock_origin'), cell: (lot) => lot.originNames.join(', ')},
+       {label: translate('section_origin'), cell: (lot) => lot.originNames.join(', ')},
        {label: translate('stock_since'), cell: (lot) => h('span', {class: 'whole'}, day(lot.since))},
        {label: translate('stock_left'), cell: caratsLeft, isNumber: true},
        {

@@ -49,7 +49,7 @@ export async function showParcels(ledger: Ledger, page: HTMLElement, number: str
       purchaseList(context, work.purchases), incomingList(context, incoming),
       office ? applicationList(context, office.applications, states) : null,
       work.officeFailure ?
-          card(translate('my_applications'), h('div', {class: 'pad'}, loadFailure(work.officeFailure, redraw))) :
+          card(translate('queue_applications'), h('div', {class: 'pad'}, loadFailure(work.officeFailure, redraw))) :
           null,
       receivedList(context, received), sentList(context, sent), endedList(context, ended));
 }

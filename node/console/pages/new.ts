@@ -24,7 +24,7 @@ function otherWays({ledger, schema}: FormContext): HTMLElement {
 
 export async function showNew(ledger: Ledger, page: HTMLElement): Promise<void> {
   if (ledger.key?.kind === 'trader') return redirect(`/apply${location.search}`);
-  const head = pageHead(translate('new_title'));
+  const head = pageHead(translate('queue_new_certificate'));
   if (!ledger.key?.exporting)
     return replace(page, head, alertBox('attention', translate('new_needs_exporting_office')));
   const context = await loadFormContext(ledger);

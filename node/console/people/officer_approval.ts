@@ -67,7 +67,7 @@ function requestFacts({person, registered, invitation}: KeyRequest): [string, Ch
   ];
 }
 
-const keyFact = (publicKey: string): [string, Child] => [translate('public_key_label'), h('code', {}, publicKey)];
+const keyFact = (publicKey: string): [string, Child] => [translate('field_public_key'), h('code', {}, publicKey)];
 
 async function checkNotCancelled(ledger: Ledger, {person, publicKey}: KeyRequest): Promise<void> {
   const waiting = (await people(ledger)).people.filter(({id}) => id === person.id).flatMap(requestsOf);
@@ -121,7 +121,7 @@ function codeForm(ledger: Ledger, staff: People, request: KeyRequest): HTMLEleme
       return reviewApproval(ledger, staff, request);
     return [{control: code, message: translate(typed ? 'approval_code_differs' : 'approval_code_hint')}];
   };
-  const label = translate(invitation ? 'confirmation_code' : 'public_key_label');
+  const label = translate(invitation ? 'confirmation_code' : 'field_public_key');
   const content = field(label, code, {hint: translate('approval_code_hint')});
   return formCard(unsaved, content, translate('approve_key'), submit);
 }

@@ -59,7 +59,7 @@ function actionsOf({ledger, staff, button}: View, person: Person): Child {
   const hasKey = liveKeys(person).some(({status}) => status !== 'needs_second_approval');
   const remove = hasKey ? action('remove', () => reviewRemoval(ledger, person), 'link destructive') : null;
   if (kind === 'administrator') return ledger.key?.kind === 'root' ? remove : null;
-  if (request) return [action('review_enrolment', () => openRequest(ledger, staff, request)), remove];
+  if (request) return [action('queue_review', () => openRequest(ledger, staff, request)), remove];
   const isInvited = invitation?.state === 'open' || person.status === 'link_expired';
   const invite = () => openInvitation(ledger, staff, person);
   return [
@@ -95,7 +95,7 @@ function peopleTable(view: View, rows: Person[]): HTMLElement {
     {label: translate('person_column'), cell: (person) => personCell(ledger, person), isUnlabelled: true},
     {label: translate('person_role'), cell: role},
     {label: translate('person_last_signature'), cell: (person) => lastSignature(view, person)},
-    {label: translate('trader_status_label'), cell: statusCell},
+    {label: translate('record_state'), cell: statusCell},
     {label, header: h('span', {class: 'sr'}, label), cell: actions, isUnlabelled: true},
   ];
   const rank = ({status}: Person) => traderStatuses.indexOf(status);

@@ -28,7 +28,7 @@ export function importSlip(sheet: Sheet): HTMLElement {
       boxes(
           '', box(6, 'A', phrase('paper_exporter'), party('exporter')),
           box(6, 'B', phrase('paper_importer'), party('importer')),
-          box('side', 'C', phrase('receipt_declared'), declared), box(3, 'D', phrase('receipt_day')),
+          box('side', 'C', phrase('receipt_declared'), declared), box(3, 'D', phrase('field_receipt_date')),
           box(3, 'E', phrase('slip_parcels')), box(3, 'F', phrase('slip_carats')), box(3, 'G', phrase('paper_usd')),
           box('side', 'J', phrase('paper_official_stamp')), box(3, 'H', phrase('slip_seals'), ticks),
           box(9, 'I', phrase('slip_signature'))),

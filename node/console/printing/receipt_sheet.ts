@@ -83,7 +83,7 @@ export function receiptSheet(sheet: Sheet): HTMLElement {
   return h(
       'article', {class: 'sheet receipt-sheet'},
       headOf(
-          sheet, field('receipt_day', unbroken(importDate(certificate) ?? '')),
+          sheet, field('field_receipt_date', unbroken(importDate(certificate) ?? '')),
           sheet.lastDelivery ? field('receipt_last_delivery', unbroken(dayOnly(sheet.lastDelivery))) : null,
           field('parcels', wholeNumber(certificate['received_parcels']), ' / ', wholeNumber(certificate['parcels'])),
           unchecked ? null :

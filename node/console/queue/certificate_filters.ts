@@ -33,7 +33,7 @@ export function sortedByName(names: Map<string, string>): [string, string][] {
 
 /// Renders a list of choices that begins with "All".
 export function choiceFilter(label: TextKey, name: string, choices: [string, string][], value?: string): HTMLElement {
-  return field(translate(label), select(name, [['', translate('find_all')], ...choices], value));
+  return field(translate(label), select(name, [['', translate('library_all')], ...choices], value));
 }
 
 /// Renders the filters. `countries` and `states` map codes to localised names. `dates` limit the months.
@@ -69,9 +69,8 @@ export function certificateFilters(
   const form: HTMLFormElement = h(
       'form', {class: 'pad certificate-filters noprint', submit, change},
       field(translate('list_search'), text, {unit: search}),
-      choice('shares_origin', 'mined_in', originChoices(countries)),
-      choice('list_exporting_country', 'exporter', countries), choice('list_importing_country', 'importer', countries),
-      choice('list_status', 'state', states),
+      choice('shares_origin', 'mined_in', originChoices(countries)), choice('field_exporter', 'exporter', countries),
+      choice('list_importing_country', 'importer', countries), choice('record_state', 'state', states),
       monthField(translate('list_month'), 'month', ...dates, conditions['month']),
       field(translate('list_sort'), sorting), others.length > 0 ? h('ul', {class: 'row'}, others.map(removal)) : null);
   return form;

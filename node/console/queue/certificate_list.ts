@@ -64,7 +64,7 @@ function columnsOf(
     {label: translate('list_from'), cell: party('exporter')}, {label: translate('list_to'), cell: party('importer')},
     {label: translate('list_weight'), cell: (row) => amount(row['weight_centicarats']), isNumber: true},
     ...hasValues ? [{label: translate('list_value'), cell: value, isNumber: true}] : [],
-    {label: translate('list_status'), cell: (row) => stateTag(row['state'])}, {
+    {label: translate('record_state'), cell: (row) => stateTag(row['state'])}, {
       label: translate('list_issued'),
       cell: (row) => h('span', {class: 'whole'}, day(row['issue_date'] ?? row['issued']))
     }

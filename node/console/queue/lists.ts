@@ -127,8 +127,7 @@ export const layouts: Record<ListName, ListLayout> = {
     allCountries: 'list_all_importing_countries',
     columns: () =>
         [subjectColumn('list_application', 'queue_to'), companyColumn('list_exporter'),
-         column('list_consignee', detailLines), weightColumn('list_weight'), dateColumn('list_submitted'),
-         reviewColumn()]
+         column('consignee', detailLines), weightColumn('list_weight'), dateColumn('list_submitted'), reviewColumn()]
   },
   discrepancies: {
     title: 'queue_discrepancies',
@@ -179,7 +178,7 @@ const csvColumns: [TextKey, (task: Task) => string | undefined][] = [
   ['list_parcels', ({parcels}) => parcels?.toString()],
   ['list_seals', ({seals}) => seals],
   ['list_receipt', ({receipt}) => receipt && translate(receipts[receipt][1])],
-  ['list_details', ({details}) => details?.join(' ')],
+  ['record_details', ({details}) => details?.join(' ')],
   ['list_date', ({date}) => date?.slice(0, 10)],
   ['list_due', ({due}) => due],
   ['concerns', ({assessment}) => assessment && concernSummary(assessment)],

@@ -132,9 +132,8 @@ export function comparison(
   const differs = (found: number, reference: number) => tolerance.differs(found, reference);
   return h(
       'table', {class: 'compare'}, h('thead', {}, h('tr', {}, h('td'), headings)),
-      h('tbody', {},
-        figures('compare_weight', {name: 'centicarats', declared: Number(weight), format: amount, differs}),
-        row('compare_seals', seals ? h('span', {class: 'seals'}, seals) : notReported(),
+      h('tbody', {}, figures('list_weight', {name: 'centicarats', declared: Number(weight), format: amount, differs}),
+        row('list_seals', seals ? h('span', {class: 'seals'}, seals) : notReported(),
             (found) => sealsCell(found.sealsIntact, found === office)),
         figures(
             'compare_parcels',

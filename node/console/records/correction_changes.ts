@@ -8,7 +8,7 @@ import {hundredths} from '../proof/wire';
 import {Child, h} from '../ui/dom';
 import {card} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
-import {carats, day, dollars, optionalText, percent, translate, translateCount} from '../words/words';
+import {capitalized, carats, day, dollars, optionalText, percent, translate, translateCount} from '../words/words';
 
 import {stateTag} from './certificate_link';
 import {changeLabel, choiceLabel} from './labels';
@@ -29,7 +29,7 @@ export async function loadNames(ledger: Ledger, ...numbers: string[]): Promise<N
 }
 
 /// Returns the name of a kind of step, such as "Shipment".
-export const stepName = (step: string) => optionalText(`correct_step_${step}`) ?? choiceLabel(step);
+export const stepName = (step: string) => capitalized(optionalText(`concern_step_${step}`) ?? choiceLabel(step));
 
 const isAmount = (text: string) => /^\d+\.\d\d$/.test(text);
 
@@ -104,7 +104,7 @@ export function changesCard(correction: Correction, names: Names, actionFor?: (c
   const unlabelled = (label: string, cell: Column<ChangeRow>['cell']) =>
       ({label, header: h('span', {class: 'sr'}, label), cell, isUnlabelled: true});
   const columns = [
-    unlabelled(translate('list_details'), ({label}) => h('b', {}, label)), side('before', from), side('after', to),
+    unlabelled(translate('record_details'), ({label}) => h('b', {}, label)), side('before', from), side('after', to),
     ...rows.some(({action}) => action) ? [unlabelled(translate('list_action'), ({action}) => action)] : []
   ];
   // The node omits the prices that the reader may not see.

@@ -68,7 +68,7 @@ export function writeOffCard(row: Row<'written_off'>, names: Names): HTMLElement
     [choiceLabel(String(kind)), carats(enteredWeight(row))],
     [translate('list_date'), day(date)],
     [translate('field_stock_trader'), trader && h('bdi', {}, names.companies.ofTrader(trader))],
-    [translate('stock_origin'), originsOfRow(row, names)],
+    [translate('section_origin'), originsOfRow(row, names)],
     [translate('field_sources'), writeOffSources(row)],
     [translate('field_stock_write_off_cause'), cause && h('bdi', {}, cause)],
   ];
@@ -95,7 +95,7 @@ export async function lotWriteOffsCard(ledger: Ledger, number: string): Promise<
   const columns: Column<Row<'written_off'>>[] = [
     {label: translate('kind_write_off'), cell: name, isUnlabelled: true},
     {label: translate('list_date'), cell: (row) => day(row['write_off_date'])},
-    {label: translate('goods_weight'), cell: weight, isNumber: true},
+    {label: translate('list_weight'), cell: weight, isNumber: true},
   ];
   const all = h('footer', {}, link(tablePage('write_offs_sources', {number}), translate('list_show_more')));
   return card(

@@ -69,7 +69,7 @@ export function allocationCard(allocation: Allocation, names: Names): HTMLElemen
     {
       label: translate('stock_lot'),
       cell: (lot) => lotCell(lot, names),
-      total: translate('stock_total'),
+      total: translate('paper_total'),
       isUnlabelled: true
     },
     {label: translate('stock_left'), cell: (lot) => amount(before(lot)), isNumber: true},

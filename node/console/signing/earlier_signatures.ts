@@ -54,7 +54,7 @@ async function goodsOf(
   const company = followUp.certificate?.consignee.name ?? '';
   return [
     weight && carats(Number(hundredths(String(weight)))),
-    importer && translate(company ? 'my_to_company' : 'my_to', {company, country})
+    importer && translate(company ? 'my_to_company' : 'queue_to', {company, country})
   ].filter(Boolean)
       .join(' · ');
 }

@@ -34,7 +34,7 @@ export function splitExporter({consignor_name: name = '', consignor_address: add
   ]);
   return {
     event,
-    summary: card(translate('details_exporter'), [lines, h('footer', {}, translate('paper_party_private'))]),
+    summary: card(translate('paper_exporter'), [lines, h('footer', {}, translate('paper_party_private'))]),
     followUp: {names: [{foreign: [party], companies: []}]}
   };
 }

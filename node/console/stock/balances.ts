@@ -102,9 +102,9 @@ function balanceTable(
   const action = translate('list_action');
   const columns: Column<Row<'stock_balances'>>[] = [
     {
-      label: translate(view.showsOwner ? 'stock_owner_and_origin' : 'stock_origin'),
+      label: translate(view.showsOwner ? 'stock_owner_and_origin' : 'section_origin'),
       cell: name,
-      total: translate('stock_total'),
+      total: translate('paper_total'),
       isUnlabelled: true
     },
     ...figuresOf(view).map(figure),
@@ -130,7 +130,7 @@ async function download(view: StockView, filter: StockFilter): Promise<void> {
   const line = (row: Row<'stock_balances'>) =>
       [ownerName(view, row), originsOfRow(row, view.names),
        ...figures.map(([, column]) => amountOf(BigInt(row[column] ?? 0))), String(row['lots'] ?? 0)];
-  const heading = [translate('stock_owner'), translate('stock_origin'), ...labels, translate('stock_lots')];
+  const heading = [translate('stock_owner'), translate('section_origin'), ...labels, translate('stock_lots')];
   await saveCsv('stock-balances.csv', [heading, ...rows.map(line)]);
 }
 

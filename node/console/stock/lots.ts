@@ -61,8 +61,8 @@ async function download({ledger, stock, showsOwner, nowMs}: StockView, filter: S
   const columns: [string, (lot: Lot) => string][] = [
     [translate('stock_lot'), (lot) => lot.source],
     [translate('stock_owner'), (lot) => lot.ownerName],
-    [translate('stock_exporting_country'), (lot) => lot.partnerName],
-    [translate('stock_origin'), (lot) => lot.originNames.join('; ')],
+    [translate('field_exporter'), (lot) => lot.partnerName],
+    [translate('section_origin'), (lot) => lot.originNames.join('; ')],
     [translate('stock_since'), (lot) => lot.since.slice(0, 10)],
     [translate('stock_age_days'), (lot) => String(ageInDays(lot, nowMs))],
     [translate('stock_left'), (lot) => amountOf(BigInt(lot.leftCenticarats))],
@@ -126,7 +126,7 @@ class Selection {
     this.bar.hidden = lots.length === 0;
     replace(
         this.bar, h('b', {role: 'status'}, summary),
-        h('button', {type: 'button', class: 'link', click: clear}, translate('stock_clear_selection')),
+        h('button', {type: 'button', class: 'link', click: clear}, translate('queue_clear_selection')),
         h('div', {class: 'end row'},
           mayWriteOff(ledger) ? start(writeOffFormPage, actionLabel('stock.write_off')) : null,
           formPath && start(formPath, translateCount('stock_reexport', lots.length))));
@@ -146,7 +146,7 @@ function lotColumns({showsOwner, nowMs}: StockView, {assessments, totals}: Listi
       isUnlabelled: true
     },
     ...showsOwner ? [{label: translate('stock_owner'), cell: owner}] : [],
-    {label: translate('stock_origin'), cell: (lot) => lot.originNames.join(', ')},
+    {label: translate('section_origin'), cell: (lot) => lot.originNames.join(', ')},
     {label: translate('stock_since'), cell: since},
     {label: translate('stock_left'), cell: caratsLeft, isNumber: true, total: totals && amount(totals.leftCenticarats)},
     concernsColumn((lot) => assessments(lot.source)),
@@ -169,7 +169,7 @@ function lotTotals({nowMs}: StockView, summary: StockSummary, {lots, more, asses
   return h(
       'dl', {class: 'stats'},
       isAssessed ? stat(translate('stock_available'), carats(totalOf(lots) - stopped)) :
-                   stat(translate('stock_total'), carats(summary.leftCenticarats)),
+                   stat(translate('paper_total'), carats(summary.leftCenticarats)),
       isAssessed && (stopped > 0 || lots.length > pageRows) ? stat(stoppedLabel, carats(stopped)) : null,
       isAssessed ? null : stat(stoppedLabel, knownStops, h('small', {}, translate('stock_stopped_hint'))),
       stat(translate('stock_lots'), count(summary.lots)),

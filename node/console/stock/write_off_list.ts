@@ -65,12 +65,12 @@ function columnsOf(
   const weight = (row: Row<'written_off'>) => h(row['cancelled'] ? 'del' : 'b', {}, amount(enteredWeight(row)));
   const status = translate('changed_state');
   return [
-    {label: translate('kind_write_off'), cell: what, total: translate('stock_total'), isUnlabelled: true},
+    {label: translate('kind_write_off'), cell: what, total: translate('paper_total'), isUnlabelled: true},
     {label: translate('list_date'), cell: (row) => h('span', {class: 'whole'}, day(row['write_off_date']))},
-    {label: translate(showsOwner ? 'stock_owner_and_origin' : 'stock_origin'), cell: goods},
+    {label: translate(showsOwner ? 'stock_owner_and_origin' : 'section_origin'), cell: goods},
     {label: translate('field_sources'), cell: writeOffSources},
     {
-      label: translate('goods_weight'),
+      label: translate('list_weight'),
       cell: weight,
       total: amount(Number(total['weight_centicarats'] ?? 0)),
       isNumber: true
@@ -94,8 +94,8 @@ async function download({ledger, names}: StockView, conditions: Owner): Promise<
     [translate('list_date'), text('write_off_date')],
     [translate('field_stock_trader'), ({trader}) => names.companies.ofTrader(trader)],
     [translate('field_kind'), ({kind}) => choiceLabel(String(kind))],
-    [translate('stock_origin'), (row) => originsOfRow(row, names)],
-    [translate('goods_weight'), (row) => amountOf(BigInt(enteredWeight(row)))],
+    [translate('section_origin'), (row) => originsOfRow(row, names)],
+    [translate('list_weight'), (row) => amountOf(BigInt(enteredWeight(row)))],
     [translate('field_sources'), text('sources')],
     [translate('allocated_mark'), flag('allocated')],
     [translate('write_off_undone'), flag('cancelled')],

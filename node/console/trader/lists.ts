@@ -71,7 +71,7 @@ export function partnerText(
     {companies, countries}: Pick<ListContext, 'companies'|'countries'>, shipment: Shipment, side: Side): string {
   const country = countries.get(String(shipment[side])) ?? String(shipment[side]);
   const company = companies.details(shipment, side)?.name;
-  if (!company) return translate(side === 'exporter' ? 'my_from' : 'my_to', {country});
+  if (!company) return translate(side === 'exporter' ? 'queue_from' : 'queue_to', {country});
   return translate(side === 'exporter' ? 'my_from_company' : 'my_to_company', {company, country});
 }
 
@@ -91,7 +91,7 @@ function weightColumn<Name extends string>(label: TextKey, column: Name): Column
 function sealsColumn(): Column<Row<'parcels'>> {
   const cell = (row: Row<'parcels'>) =>
       [wholeWords(row['seals']), h('small', {}, translateCount('my_parcels', Number(row['parcels'])))];
-  return {label: translate('my_seals'), cell};
+  return {label: translate('list_seals'), cell};
 }
 
 /// Renders a shipment's state, a link to its latest correction, and the discrepancy that the trader has reported.
@@ -109,13 +109,13 @@ export function statusTags({ledger, discrepancies}: Pick<ListContext, 'ledger'|'
 
 function statusColumn(context: ListContext): Column<Shipment> {
   return {
-    label: translate('my_status'),
+    label: translate('record_state'),
     cell: (row) => [statusTags(context, row), chipsIfAny(context.assessments(String(row['number'])))]
   };
 }
 
 function actionColumn<Item>(cell: (row: Item) => Child): Column<Item> {
-  const label = translate('my_action');
+  const label = translate('list_action');
   return {label, header: h('span', {class: 'sr'}, label), cell, isNumber: true, isUnlabelled: true};
 }
 
@@ -149,7 +149,7 @@ export function incomingList(context: ListContext, rows: Row<'parcels'>[]): Chil
 
 export function receivedList(context: ListContext, {rows, total}: Excerpt): Child {
   const columns = [
-    shipmentColumn(context, 'exporter'), weightColumn('my_weighed', 'received_centicarats'),
+    shipmentColumn(context, 'exporter'), weightColumn('field_measured_carats', 'received_centicarats'),
     {label: translate('my_confirmed_on'), cell: (row: Shipment) => day(row['received'])}, statusColumn(context),
     actionColumn((row: Shipment) => h('div', {class: 'links'}, receiptLink(row), reportLink(row, 'my_view_figures')))
   ];
@@ -209,7 +209,7 @@ export function applicationList({countries}: ListContext, all: Application[], st
   const shown = shownApplications(all);
   const destination = ({event, consignee}: Application) => {
     const country = countries.get(String(event['importer'])) ?? '';
-    return translate(consignee.name ? 'my_to_company' : 'my_to', {company: consignee.name, country});
+    return translate(consignee.name ? 'my_to_company' : 'queue_to', {company: consignee.name, country});
   };
   const weight = (one: Application) => {
     const centicarats = applicationWeight(one);
@@ -221,13 +221,13 @@ export function applicationList({countries}: ListContext, all: Application[], st
   const open = (one: Application) =>
       link(`/application/${one.id}`, translate(needsChanges(one) ? 'my_change_application' : 'my_view_application'));
   const columns: Column<Application>[] = [
-    {label: translate('my_application'), cell: name, isUnlabelled: true},
-    {label: translate('my_weight'), cell: weight, isNumber: true},
-    {label: translate('my_submitted_on'), cell: ({submitted}) => day(submitted)},
-    {label: translate('my_status'), cell: ({id, state}) => applicationTag(state, states.get(id))}, actionColumn(open)
+    {label: translate('list_application'), cell: name, isUnlabelled: true},
+    {label: translate('field_carats'), cell: weight, isNumber: true},
+    {label: translate('list_submitted'), cell: ({submitted}) => day(submitted)},
+    {label: translate('record_state'), cell: ({id, state}) => applicationTag(state, states.get(id))}, actionColumn(open)
   ];
   const empty = emptyState(translate('my_applications_empty'), link('/apply', translate('apply_title')));
-  return listCard('applications', 'my_applications', columns, shown, all.length, empty);
+  return listCard('applications', 'queue_applications', columns, shown, all.length, empty);
 }
 
 export function purchaseList({ledger}: ListContext, notes: Row<'trade_notes'>[]): Child {
@@ -238,7 +238,7 @@ export function purchaseList({ledger}: ListContext, notes: Row<'trade_notes'>[])
   };
   const columns: Column<Row<'trade_notes'>>[] = [
     {label: translate('my_purchase'), cell: ({id}) => h('b', {}, id), isUnlabelled: true},
-    weightColumn('my_weight', 'weight_centicarats'),
+    weightColumn('field_carats', 'weight_centicarats'),
     {label: translate('my_recorded_on'), cell: ({noted}) => day(noted)}, actionColumn(sign)
   ];
   return listCard('purchases', 'my_bought', columns, notes, notes.length);

@@ -75,10 +75,10 @@ function confirmation(
     [translate('paper_importer'), name && h('bdi', {}, name)],
     [translate('receipt_weight'), weight('received_centicarats')],
     [translate('receipt_declared'), isAsDeclared ? '' : weight('weight_centicarats')],
-    [translate('receipt_day'), day(checked['receipt_date'])],
+    [translate('field_receipt_date'), day(checked['receipt_date'])],
     [translate('receipt_last_delivery'), day(checked['supplement_date'])],
     [translate('receipt_country'), countries.get(String(checked['importer']))],
-    [translate('receipt_certificate'), checked['id']],
+    [translate('list_certificate'), checked['id']],
   ]);
   const unnamed: TextKey = code.token || code.envelope ? 'receipt_name_unregistered' : 'receipt_name_needs_code';
   const title = doubts.length > 0 ? 'receipt_with_reservations' : name ? 'receipt_confirmed' : 'receipt_unnamed';

@@ -36,7 +36,7 @@ const disputeBytesMax = 200;
 function yesOrNo(
     legend: TextKey, name: string, hint?: string, others: [string, string][] = []): ReturnType<typeof choiceField> {
   return choiceField(
-      translate(legend), name, [['yes', translate('my_yes')], ['no', translate('my_no')], ...others], {hint});
+      translate(legend), name, [['yes', translate('option_yes')], ['no', translate('option_no')], ...others], {hint});
 }
 
 /// The fields for what the trader found. They never start with the declared figures.
@@ -55,7 +55,7 @@ class Findings {
         earlier ? translate('my_weight_earlier', {weight: carats(earlier.centicarats)}) : translate('my_weight_hint');
     this.parcels.value = String(earlier?.parcels ?? '');
     this.seals = yesOrNo(
-        'my_seals_question', 'seals', seals ? translate('my_seals_hint', {seals}) : undefined,
+        'field_seals_intact', 'seals', seals ? translate('my_seals_hint', {seals}) : undefined,
         hasDetailedFindings(shipment.ledger) ? [['unseen', translate('field_seals_unreported')]] : []);
     this.element = h(
         'div', {class: 'stack trader-findings'},
@@ -74,7 +74,7 @@ class Findings {
     const hint = translate('my_value_hint', {value: dollars(declared)});
     return h(
         'details', {open: this.value.value !== ''}, h('summary', {}, translate('my_value_differs')),
-        field(translate('my_value_label'), this.value, {hint, unit: translate('usd'), isOptional: true}));
+        field(translate('field_receipt_usd'), this.value, {hint, unit: translate('usd'), isOptional: true}));
   }
 
   /// Returns the event `receipt.acknowledge`, which is valid only if `answers` got no error.
@@ -146,7 +146,7 @@ export function confirmationForm(shipment: Shipment, saved: SavedInput): HTMLEle
   };
   const commentField = field(translate('my_comment'), comment, {hint: translate('my_remark_hint'), isOptional: true});
   return formCard(
-      saved, [findings.element, shipment.takesRemarks ? commentField : null], translate('my_continue'), submit,
+      saved, [findings.element, shipment.takesRemarks ? commentField : null], translate('go_on'), submit,
       translate('my_nothing_sent'));
 }
 
@@ -178,7 +178,7 @@ export function discrepancyForm(shipment: Shipment, saved: SavedInput): HTMLElem
       translate('my_send_report'), submit);
   const adapt = () => {
     findings.element.hidden = !hasFindings();
-    form.querySelector('[type=submit]')?.replaceChildren(translate(hasFindings() ? 'my_continue' : 'my_send_report'));
+    form.querySelector('[type=submit]')?.replaceChildren(translate(hasFindings() ? 'go_on' : 'my_send_report'));
   };
   arrived?.element.addEventListener('change', adapt);
   adapt();
@@ -195,12 +195,12 @@ export function disputeForm({ledger, certificate, byOffice, tolerance}: Shipment
       answers.reject(cause, translate('my_dispute_long', {count: disputeBytesMax}));
     if (answers.errors.length > 0) return answers.errors;
     return reviewEvent(ledger, {action: 'receipt.dispute', number, cause: text}, {
-      content: card(translate('my_figures'), comparison(certificate, tolerance, byOffice)),
+      content: card(translate('figures_compared'), comparison(certificate, tolerance, byOffice)),
       saved,
       done: () => finish(`/my/${number}`, 'my_dispute_signed', certificate)
     });
   };
   return formCard(
-      saved, field(translate('my_dispute_label'), cause, {hint: translate('my_dispute_hint')}),
-      translate('my_continue'), submit, translate('my_nothing_sent'));
+      saved, field(translate('my_dispute_label'), cause, {hint: translate('my_dispute_hint')}), translate('go_on'),
+      submit, translate('my_nothing_sent'));
 }

@@ -57,7 +57,7 @@ export async function showMatches(ledger: Ledger, page: HTMLElement, text: strin
       await Promise.all([loadCompanyNames(ledger, rows), loadConcerns(ledger, rows.map(({number}) => String(number)))]);
   const context = {ledger, companies, countries, discrepancies, assessments};
   const results = card(
-      translate('my_matches'),
+      translate('search_title'),
       rows.length > 0 ? matchesTable(context, rows, (row) => referenceTexts(references, row)) :
                         emptyState(translate('my_no_match', {text})),
       link('/my', translate('my_clear_search')));

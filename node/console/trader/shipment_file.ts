@@ -19,22 +19,22 @@ function fileColumns({ledger, countries, references}: ShipmentSearch): FileColum
       csvAmount(Number(row[column]) || undefined);
   return [
     [translate('field_number'), (row) => String(row['number'])],
-    [translate('my_status'), (row) => capitalized(translateName(currentState(ledger, row)))],
+    [translate('record_state'), (row) => capitalized(translateName(currentState(ledger, row)))],
     [translate('my_issued_on'), (row) => date(row['issue_date'] ?? row['issued'])],
-    [translate('list_exporting_country'), (row) => country(row['exporter'])],
+    [translate('field_exporter'), (row) => country(row['exporter'])],
     [translate('list_exporting_company'), (row, companies) => companies.of(row, 'exporter')],
     [translate('list_importing_country'), (row) => country(row['importer'])],
     [translate('list_importing_company'), (row, companies) => companies.of(row, 'importer')],
     [translate('field_origins'), (row) => originsText(originsIn(row), country)],
-    [translate('goods_weight'), amount('weight_centicarats')],
-    [translate('goods_value'), amount('value_cents')],
-    [translate('goods_parcels'), (row) => String(row['parcels'])],
+    [translate('list_weight'), amount('weight_centicarats')],
+    [translate('list_value'), amount('value_cents')],
+    [translate('field_parcels'), (row) => String(row['parcels'])],
     [translate('field_seals'), (row) => String(row['seals'] ?? '')],
     [translate('my_confirmed_on'), (row) => date(row['received'])],
     [capitalized(nameOf('received_centicarats')), amount('received_centicarats')],
     [capitalized(nameOf('received_value_cents')), amount('received_value_cents')],
     [translate('my_references'), (row) => referenceTexts(references, row).join('; ')],
-    [translate('receipt_day'), (row) => date(row['receipt_date'])],
+    [translate('field_receipt_date'), (row) => date(row['receipt_date'])],
   ];
 }
 

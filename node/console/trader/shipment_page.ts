@@ -90,8 +90,8 @@ function overview({certificate, byOffice, tolerance, declaredValue}: Shipment, f
     h('div', {class: 'row acts'}, certificate['received'] ? receiptLink(certificate, 'btn primary') : null,
       forms.map(button)),
     card(
-        translate('my_figures'), [comparison(certificate, tolerance, byOffice), h('footer', {}, declaredValue)],
-        link(`/certificate/${certificate['number']}`, translate('my_view_certificate')))
+        translate('figures_compared'), [comparison(certificate, tolerance, byOffice), h('footer', {}, declaredValue)],
+        link(`/certificate/${certificate['number']}`, translate('queue_view_certificate')))
   ];
 }
 

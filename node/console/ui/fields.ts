@@ -73,7 +73,7 @@ export function focusOn(control: HTMLElement): void {
 /// Folds the node's own English words away, because the advice above them is normally enough.
 export function errorDetail(detail: string|undefined): HTMLElement|null {
   if (!detail) return null;
-  return h('details', {class: 'error-detail'}, h('summary', {}, translate('list_details')), h('bdi', {}, detail));
+  return h('details', {class: 'error-detail'}, h('summary', {}, translate('record_details')), h('bdi', {}, detail));
 }
 
 /// Renders fields that few users need behind a summary. They are shown at once if `isOpen`, and when one has an error.

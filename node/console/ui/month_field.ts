@@ -25,5 +25,5 @@ function monthsBetween(first: string, last: string): string[] {
 export function monthField(label: string, name: string, first: string, last: string, chosen = ''): HTMLElement {
   const months = [...new Set([...monthsBetween(first, last), chosen])].filter(Boolean).sort().reverse();
   const options = months.map((month) => h('option', {value: month, selected: month === chosen}, periodName(month)));
-  return field(label, h('select', {name}, h('option', {value: ''}, translate('find_all')), options));
+  return field(label, h('select', {name}, h('option', {value: ''}, translate('library_all')), options));
 }

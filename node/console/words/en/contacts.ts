@@ -4,10 +4,8 @@ export const contactsTexts = {
   contacts_empty: 'No contact details have been published yet.',
   contacts_missing: 'Participants that have published no contact details',
   contact_authority: 'Authority',
-  contact_actions: 'Actions',
   contact_published: 'Published on {day}',
   contact_published_by: 'Entered by the Chair ({who}) on {day}',
-  contact_change: 'Change',
   contact_withdraw: 'Withdraw',
   contact_for_unconnected: 'Publish for a participant that is not connected',
   contact_is_public:

@@ -51,7 +51,6 @@ export const custodyTexts = {
   voucher_not_traced: 'Source not traced',
   voucher_not_traced_text: 'The goods have earlier records, but this page cannot show them to you.',
 
-  mining_certificate: 'Certificate',
   mining_purchase: 'Purchase note',
   mining_production: 'Production note',
   chain_lot: 'Opening stock',

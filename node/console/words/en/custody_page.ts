@@ -20,7 +20,6 @@ export const custodyPageTexts = {
   custody_notes: 'The file and this page contain attached notes that traders and banks may not read.',
   custody_prices:
       'The file contains the declared prices of these shipments. Share it only with people who may see them.',
-  custody_verify_file: 'Verify an evidence file',
   custody_refused_title: 'You cannot download or verify the evidence',
   custody_refused_anonymous: 'Only members can read the signed records of this ledger. Sign in to continue.',
   custody_refused_trader:

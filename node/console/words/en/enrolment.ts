@@ -80,7 +80,6 @@ export const enrolmentTexts = {
   enrol_title: 'Create your key',
   enrol_replace_title: 'Replace your key',
   enrol_lead: 'You will use this digital key to sign in and to sign records. Do not share it with your colleagues.',
-  company_label: 'Company',
   invited_by: 'Invited by',
   create_key: 'Create key',
   enrol_footnote:
@@ -153,8 +152,6 @@ export const enrolmentTexts = {
   all_trader_statuses: 'All statuses',
   contact_column: 'Contact',
   company_name_unknown: 'No company name recorded',
-  review_enrolment: 'Review',
-  trader_status_label: 'Status',
   trader_status_submitted: 'Needs approval',
   trader_status_second_approval: 'Needs second approval',
   trader_status_link_expired: 'Link expired',
@@ -166,20 +163,16 @@ export const enrolmentTexts = {
   trader_status_key_revoked: 'Key revoked',
 
   // A company's details
-  company_name_label: 'Company name',
   company_name_hint: 'Enter the legal name. It appears on printed certificates and receipts.',
   company_name_missing: 'Enter the company name.',
-  company_address_label: 'Address',
   company_email_label: 'E-mail address',
   company_email_invalid: 'Enter an e-mail address such as name@example.org.',
-  company_phone_label: 'Telephone number',
   mail_notifications: 'Send notifications by e-mail',
   mail_notifications_hint: 'Notifications are about shipments and applications. They never contain prices.',
   mail_notifications_label: 'E-mail notifications',
   notifications_on: 'On',
   notifications_off: 'Off',
   detail_not_given: 'Not provided',
-  trader_id_label: 'Trader ID',
   trader_id_lead: 'Trader ID: {id}',
   trader_id_hint:
       'Other governments see this ID instead of the company’s name. Choose an ID that does not reveal the name.',
@@ -262,7 +255,6 @@ export const enrolmentTexts = {
   new_key_title: 'Key to approve',
   lost_key_title: 'Lost key that will be revoked',
   revoked_key_title: 'Key to revoke',
-  public_key_label: 'Public key',
   name_digest_differs:
       'You cannot approve this key, because your browser could not verify the company’s name. Reject the key and ' +
       'tell the server’s administrator.',

@@ -66,7 +66,6 @@ export const explorerTexts = {
   block_parent: 'Previous block',
   block_events_root: 'The block’s envelopes',
   block_state_root: 'All records after this block',
-  block_previous: 'Previous block',
   block_next: 'Next block',
   block_ends_epoch: 'This is the last block of its epoch. The list of voting servers changed after it.',
   block_of_recovery: 'The participants created this block in a disaster recovery. The servers did not vote on it.',

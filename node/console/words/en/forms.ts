@@ -6,8 +6,6 @@ export const formsTexts = {
   hexadecimal_wanted: 'Enter exactly 64 characters, using only the digits 0 to 9 and the letters a to f.',
   date_incomplete: 'Enter a complete and valid date.',
   separate_with_semicolons: 'Separate several entries with semicolons.',
-  unit_carats: 'carats',
-  unit_dollars: 'US dollars',
   // The hint of a field that the node fills in is `default_FIELD`, or else `default_value`.
   default_value: 'Leave empty to use the details already recorded.',
   ban_exception_needed: 'An import ban covers these goods. Continue only if the law exempts them, and give the reason.',

@@ -19,7 +19,6 @@ export const issuingTexts = {
 
   // The parties
   section_parties: 'Exporter and consignee',
-  exporter_company: 'Exporter',
   exporter_hint: 'Enter the company’s name or trader ID.',
   exporter_missing: 'Enter the exporter. If the company is not in the list, invite it on the page “Traders” first.',
   exporter_unknown: '{text} is not a registered trader. Choose an exporter from the list.',
@@ -49,19 +48,15 @@ export const issuingTexts = {
   consignee_not_saved: 'The consignee’s name and address could not be saved: {why}',
 
   // The goods
-  section_goods: 'Goods',
   goods_hs_code: 'HS code',
   goods_hs_code_missing: 'Choose the HS code.',
   goods_hs_code_repeated: 'This HS code is used on two lines. Check both codes. If they are right, combine the lines.',
-  goods_weight: 'Weight (ct)',
   goods_weight_missing: 'Enter the weight in carats.',
   weight_is_zero: 'Enter a weight greater than 0.',
-  goods_value: 'Value (US$)',
   goods_value_missing: 'Enter the value in US dollars.',
   goods_add_line: 'Add another HS code',
   goods_total: 'Total: {weight}, {value}',
   goods_price_per_carat: '{value} per carat',
-  goods_parcels: 'Number of parcels',
   goods_parcels_count: 'Parcels: {parcels}',
   goods_parcels_missing: 'Enter the number of parcels.',
   goods_parcels_zero: 'Enter at least 1 parcel.',
@@ -69,14 +64,11 @@ export const issuingTexts = {
   // The origin
   section_origin: 'Origin',
   basis_question: 'Where do the diamonds come from?',
-  basis_label: 'Type of export',
   basis_production: 'Own production',
   basis_reexport: 'Re-export',
   basis_missing: 'Choose own production or re-export.',
-  origin_country: 'Country of origin',
   origin_country_missing: 'Enter the country where the diamonds were mined.',
   origin_more: 'Add another country of origin',
-  origin_zone: 'Mining zone',
   origin_zone_hint:
       'Required if the country’s exports are limited to certain mining zones, or if the country has closed a mining ' +
       'zone.',
@@ -98,7 +90,6 @@ export const issuingTexts = {
   source_add: 'Add',
   source_add_named: 'Add {number}',
   source_add_by_number: 'Add a certificate or lot by its number',
-  source_number: 'Certificate or lot',
   source_number_missing: 'Enter the number of the source certificate or lot.',
   source_weight: 'Weight used (ct)',
   source_weight_missing: 'Enter the weight taken from this certificate or lot.',
@@ -111,10 +102,7 @@ export const issuingTexts = {
 
   // The number and the dates
   section_number: 'Number and dates',
-  certificate_number: 'Certificate number',
   certificate_number_missing: 'Enter the certificate number.',
-  date_of_issue: 'Date of issue',
-  date_of_expiry: 'Valid until',
   late_entry: 'Enter a certificate that was issued earlier, outside this system',
   late_entry_hint:
       'If the certificate was issued more than a few days ago, explain why you are entering it only now. The ' +
@@ -143,20 +131,16 @@ export const issuingTexts = {
   stock_opening: 'Opening stock',
   stock_recorded_by_importer: 'Recorded from a printed certificate',
   stock_owner: 'Owner',
-  stock_exporting_country: 'Exporting country',
-  stock_origin: 'Origin',
   stock_since: 'In stock since',
   stock_age: '{count} days',
   stock_age_one: '1 day',
   stock_age_days: 'Days in stock',
   stock_left: 'Remaining (ct)',
-  stock_total: 'Total',
   stock_lots_total: 'Total of {count} lots',
   stock_lots_total_one: 'Total of 1 lot',
   stock_select: 'Select',
   stock_select_named: 'Select {number}',
   stock_selected: '{count} selected · {weight}',
-  stock_clear_selection: 'Clear selection',
   stock_reexport: 'Re-export from {count} lots',
   stock_reexport_one: 'Re-export from 1 lot',
 
@@ -209,7 +193,6 @@ export const issuingTexts = {
   application_as_applied: 'Trader’s entry',
   application_as_edited: 'Changed to',
   application_left_empty: 'Left empty',
-  application_reason: 'Reason',
   application_reason_missing: 'Enter the reason.',
   application_revision_lost: 'The office approved a later version of this application, which was lost when its ' +
       'records were restored from a backup. Check the details on the certificate, and the ' +
@@ -248,7 +231,6 @@ export const issuingTexts = {
   attachment_add_licence: 'Add licence',
   attachment_add_other: 'Add other file',
   attachment_uploaded: 'Uploaded',
-  attachment_retry: 'Try again',
   attachment_download: 'Download',
   attachment_again: 'This upload is incomplete. Add the same file again to finish it.',
   attachment_wait: 'Wait until {name} has been uploaded.',
@@ -265,7 +247,6 @@ export const issuingTexts = {
   inspection_lead:
       'Enter what the inspection found. This stays in the office’s records, and the trader does not see it.',
   inspection_weight: 'Measured weight (ct)',
-  inspection_parcels: 'Parcels counted',
   inspection_value: 'Valuation in US$',
   inspection_finding: 'Findings',
   inspection_weight_missing: 'Enter the measured weight, or explain under Findings why the goods were not weighed.',

@@ -17,7 +17,6 @@ export const peopleTexts = {
   person_status_declined: 'Key rejected',
   person_status_cancelled: 'Invitation cancelled',
   person_link_expires: 'The link expires on {day}',
-  person_edit: 'Edit',
   person_add_name: 'Add name',
   person_saved: 'The person’s details are saved.',
   person_mail_failing:

@@ -31,7 +31,6 @@ export const printingTexts = {
   paper_confirmed_by: 'Confirmed by',
   receipt_title: 'Receipt of rough diamonds',
   receipt_declared: 'Declared on the certificate',
-  receipt_day: 'Date of receipt',
   receipt_last_delivery: 'Last delivery',
   receipt_text: 'The importing authority has recorded the receipt of the goods on certificate {number}.',
   receipt_recorded:

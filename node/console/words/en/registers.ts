@@ -122,10 +122,8 @@ export const registerTexts = {
   register_text_statistics:
       'Drop an Excel or CSV file of production or trade statistics here. Nothing is recorded until you sign.',
   register_text_write_offs: 'A sheet of write-offs needs the columns Month (or Date), Reason and Rough carats.',
-  register_open: 'Choose a file',
   register_empty: 'Download template',
   register_one: 'You can import one file at a time. Only {name} was opened.',
-  register_reading: 'Reading the file…',
   register_sheet: 'Sheet',
   why_missing_field: 'The file has no column for “{field}”. Which value should be used for all rows?',
   register_read: 'How the columns will be imported',

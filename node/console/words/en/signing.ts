@@ -44,7 +44,6 @@ export const signingTexts = {
   list_cut: 'The spreadsheet has shortened a long number to {text}. Format the column as text, then enter the full ' +
       'number again.',
   go_on: 'Continue',
-  new_title: 'New certificate',
   import_title: 'Record an import from a paper certificate',
   import_text: 'Use this form if the exporting country does not use this ledger. Copy the details from the paper ' +
       'certificate. In the next step, you confirm receipt of the goods.',

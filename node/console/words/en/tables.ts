@@ -4,7 +4,6 @@ export const tableTexts = {
   table_workbook: 'Download Excel',
   find: 'Search',
   find_what: 'Certificate, seal or trader',
-  find_all: 'All',
   table_totals: 'Status of the totals in US dollars',
   table_of_anomalies: 'Anomalies',
   table_of_before_connecting: 'Recorded by partners before connection',
