@@ -61,7 +61,7 @@ test('a tenfold typo and an overweight are on the screen when the review opens, 
   assert.ok(await browser.run('return scrollY > 0'), 'the form is longer than the screen');
   await browser.press('Continue');
   await browser.find('.review');
-  const visible = await browser.run(`return [...document.querySelectorAll('.omitted li b, .warnings li')]
+  const visible = await browser.run(`return [...document.querySelectorAll('.omitted li b, .warned')]
       .filter((one) => one.getBoundingClientRect().top >= 0 && one.getBoundingClientRect().bottom <= innerHeight)
       .map((one) => one.textContent)`);
   assert.deepEqual(visible, [
@@ -194,7 +194,7 @@ test('shipments and arrivals are signed in batches, and a reason goes only where
   await browser.press('Continue');
   await browser.find('.review');
   assert.deepEqual(
-      await texts('.warnings li'),
+      await texts('.warned'),
       [`${others[1]}: This import will be recorded as an exception, with your reason: “The importer was present.”`]);
   await browser.press('Sign 2 receipts');
   await browser.see('The import of 2 shipments is confirmed.');
@@ -287,14 +287,14 @@ test('a colleague finds a draft in the work queue and signs it', async () => {
   // The node fills in the office's day only if it is not the day in UTC.
   const timezoneId = new Date().getUTCHours() < 12 ? 'Etc/GMT+12' : 'Etc/GMT-12';
   await browser.command('Emulation.setTimezoneOverride', {timezoneId});
-  await browser.press('Ship the goods');
+  await browser.press('Seal and release');
   await browser.type('[name=seals]', 'S-9120');
   await browser.press('Continue');
   await browser.press('Save draft for a colleague');
   await browser.see('Your colleagues will find it in their work queue.');
   assert.equal(record('BW-0009120').state, 'issued');
   await browser.visit(`http://${nodes.BW}/today?list=drafts`);
-  await browser.see('Ship the goods');
+  await browser.see('Seal and release');
   await browser.see('BW-0009120');
   await browser.press('Review');
   await browser.find('[name=ship_day]');

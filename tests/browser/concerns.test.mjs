@@ -119,7 +119,7 @@ test('the records with the stones of an origin', async () => {
 });
 
 test('a duplicate is in the history, and holding the goods is the page’s main action', async () => {
-  await open(`/certificate/${numberWith('duplicate_reported')}`, '.stages');
+  await open(`/certificate/${numberWith('duplicate_reported')}`, '.stages, .problem');
   assert.match((await shownIn('.log')).text, /^Duplicate reported\s+Presented in Mumbai[^]*India/);
   assert.deepEqual(
       await browser.run('return [...document.querySelectorAll("main .primary")].map((one) => one.innerText)'),
@@ -171,7 +171,7 @@ async function assertBatch(some) {
     } else if (one.level === 'check') {
       assert.doesNotMatch(row.text, /Ready/, one.number);
       const above = await browser.run(
-          `return [...document.querySelectorAll('.warnings, .omitted')].map((one) => one.innerText).join()`);
+          `return [...document.querySelectorAll('.concerns, .omitted')].map((one) => one.innerText).join()`);
       assert.ok(above.includes(one.number), one.number);
     } else {
       assert.match(row.text, /Ready/, one.number);
@@ -206,7 +206,7 @@ const checkedPages = new Set();
 
 /// Opens the page of a case's certificate, and asserts that it shows the concerns.
 async function openCertificate(one) {
-  await open(`/certificate/${one.number}`, '.stages');
+  await open(`/certificate/${one.number}`, '.stages, .problem');
   const page = await shownIn('main');
   assertShown(one, page);
   if (one.level === 'stop') assert.doesNotMatch(page.text, /exporting country has confirmed/, one.number);
@@ -311,7 +311,7 @@ test('a failed request reads “Not checked”, and never “None” or “Confi
     assert.match(text, /Not checked/, path);
     assert.doesNotMatch(text, /None|Confirmed/, path);
   }
-  await open(`/certificate/${clean}`, '.stages');
+  await open(`/certificate/${clean}`, '.stages, .problem');
   await browser.see('The ledger could not be checked for concerns.');
   await browser.run('window.fetch = realFetch');
 });
@@ -330,7 +330,7 @@ test('the queue, the batch and the review of shipments', async () => {
     if (tasks.length > 0) await open('/today?list=to_ship', '.tasks tbody');
     for (const one of tasks) assertShown(one, await shownIn('.tasks tbody tr', one.number));
     for (const one of tasks.filter(({level}) => level !== 'stop')) {
-      await open(`/certificate/${one.number}`, '.stages');
+      await open(`/certificate/${one.number}`, '.stages, .problem');
       await browser.act('cert.ship');
       await browser.type('form.event [name=seals]', 'S-1');
       await browser.press('Continue');
@@ -409,7 +409,7 @@ test('a stop that arises during a review prevents the signature until the office
   assert.match((await shownIn('.omitted')).text, /Duplicate reported/);
   assert.deepEqual([await count('.review .primary'), stateOf(inBatch)], [0, 'shipped']);
 
-  await open(`/certificate/${clean}`, '.stages');
+  await open(`/certificate/${clean}`, '.stages, .problem');
   await browser.act('receipt.confirm');
   await browser.press('Resume');
   await browser.press('Continue');

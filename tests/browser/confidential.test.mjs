@@ -101,7 +101,7 @@ test('the page refuses an encrypted value that differs from the typed one', asyn
 test('an office reviews the price in plaintext, and signs it encrypted', async () => {
   assert.match(await preview(), /20,524\.27[^]*The value is encrypted/);
   await sign();
-  assert.match(await see('Your browser has verified the digital signatures'), /US\$20,524\.27/);
+  assert.match(await see('Signatures verified'), /US\$20,524\.27/);
   const {record} = await (await fetch(`http://${network.nodes.BW}/v1/record/certificate/${number}`)).json();
   assert.equal(Number(record.usd ?? 0), 0);
   assert.equal(record.declared_value.number, number);
@@ -181,7 +181,7 @@ test('an importer confirms in a batch, and records and confirms from a register'
   assert.match(await see('Check receipts before you sign'), /Total of included shipments\s+330\.77[^]*20,524\.27/);
   await sign();
   await open(`certificate/${number}`);
-  assert.match(await see('Your browser has verified the digital signatures'), /US\$20,524\.27[^]*US\$20,524\.27/);
+  assert.match(await see('Signatures verified'), /US\$20,524\.27[^]*US\$20,524\.27/);
   await open('import');
   await browser.chooseFile('#register', join(network.home, 'imports.csv'));
   await see('27,123.45');
@@ -193,7 +193,7 @@ test('an importer confirms in a batch, and records and confirms from a register'
 test('a third government and an observer see who knows the price, and never a zero', async () => {
   await signIn('BW', 'WDC', 'observer');
   await open(`certificate/${number}`);
-  assert.match(await see('Your browser has verified the digital signatures'), new RegExp(hidden));
+  assert.match(await see('Signatures verified'), new RegExp(hidden));
   await signIn('BW', 'AE');
   await open(`certificate/${number}`);
   assert.doesNotMatch(await see(hidden), /20,524|\b0\.00/);

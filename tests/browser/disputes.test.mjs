@@ -78,7 +78,7 @@ test('the office sees the report, and is warned before it confirms', async () =>
   await browser.press('Continue');
   await browser.find('.review');
   assert.match(await textOf('.review .concerns'), /did not confirm intact seals/);
-  assert.match(await textOf('.review .warnings'), /reports 1,400\.00 carats, but you are confirming/);
+  assert.match(await textOf('.review .concerns'), /reports 1,400\.00 carats, but you are confirming/);
   await browser.click('.review button.primary');
   await browser.find('.concern.note[data-concern=importer_declared]');
   assert.match(await textOf('.compare tbody'), /1,500\.00\s+1,400\.00\s+100\.00 less\s+1,500\.00/);

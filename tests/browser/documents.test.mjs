@@ -137,7 +137,7 @@ test('a visitor without a key opens the report, and sees that its team signed it
   assert.match(
       await textOf('#report'),
       /This is the report that the review team signed[^]*4 of 4[^]*Botswana\s+India\s+World Diamond Council\s+Partnership/);
-  await browser.see('Your browser has verified the digital signatures');
+  await browser.see('Signatures verified');
   await browser.press('Download the file');
   await browser.see('it is exactly the report that the review team signed');
   assert.equal(await saved(`${id}-report.pdf`), report.content);

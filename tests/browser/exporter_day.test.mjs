@@ -10,7 +10,7 @@ import {attach, fillInspection} from './support/application.mjs';
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {startNetwork} from './support/network.mjs';
+import {asPilot, startNetwork} from './support/network.mjs';
 import * as office from './support/office.mjs';
 
 const approvalClicksMax = 4;
@@ -33,11 +33,7 @@ let officer, phone, proxy, node;
 /// Every request to India's node, as {path, body}.
 const requests = [];
 
-const network = await startNetwork({
-  validators: ['IN'],
-  change: (template) =>
-      template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = true')
-});
+const network = await startNetwork({validators: ['IN'], change: asPilot});
 
 before(async () => {
   [officer, phone, proxy] = await Promise.all([Browser.open(), Browser.open(), FaultProxy.open(network.nodes.IN)]);
@@ -50,7 +46,7 @@ before(async () => {
     office.issue(
         number, 'IN', {carats, usd, hs: [{hs: '710231', carats, usd}], importer_trader: `IN-TRADER-0${trader}`});
     office.send('BW', {action: 'cert.ship', number, seals: ['S-1']});
-    office.send('IN', {action: 'receipt.confirm', number});
+    office.send('IN', {action: 'receipt.confirm', number, cause: 'Goods are still in customs'});
   }
   await officer.signIn(node, office.keyFile('IN', 'body-IN-AUTHORITY'));
   await open(officer, 'traders/IN-TRADER-01');

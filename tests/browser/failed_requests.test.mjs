@@ -69,7 +69,7 @@ function partlyReceived() {
 /// Opens the review of a supplement of 10 carats.
 async function reviewSupplement(address, number) {
   await browser.go(`${address}/certificate/${number}`);
-  await browser.see('Your browser has verified the digital signatures');
+  await browser.see('Signatures verified');
   await browser.act('receipt.supplement');
   for (const [name, value] of Object.entries({weight_centicarats: '10.00', value_cents: '500', parcels: '1'}))
     await browser.type(`[name="${name}"]`, value);
@@ -207,7 +207,7 @@ for (const path of ['/v1/schema', '/genesis']) {
       await browser.see(noResponse);
       second.intercept = () => false;
       office.send('IN', {action: 'receipt.supplement', number, carats: '1.00', usd: '5.00', parcels: 1});
-      await browser.see('Your browser has verified the digital signatures');
+      await browser.see('Signatures verified');
     });
   });
 }

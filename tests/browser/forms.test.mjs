@@ -152,7 +152,7 @@ test('a receipt needs a typed weight, and shows the importer’s figures beside 
   assert.deepEqual(await weights('.review'), ['1,500.00', '150.00', '1,499.00']);
   assert.match((await texts('.review'))[0], /The importing trader did not confirm intact seals\./);
   assert.equal(
-      (await texts('.review .warnings li'))[0],
+      (await texts('.review .warned'))[0],
       'The importing trader reports 150.00 carats, but you are confirming 1,499.00.');
   assert.deepEqual(
       await texts('.review .fields td'), [number, 'IN-AUTHORITY', '1,499.00 ct', 'US$88,000.00', '2', 'Botswana']);

@@ -119,7 +119,7 @@ test('a participant opens a motion, and another objects on its page', async () =
   await signIn('EC', 'root');
   await browser.press('Decisions');
   await browser.press('M-GOV');
-  await browser.see('Your browser has verified the digital signatures');
+  await browser.see('Signatures verified');
   assert.equal(await textOf('main .primary'), 'Support the motion');
   await browser.press('Object to the motion');
   await fill({cause: 'its laws are not in force'});

@@ -10,7 +10,7 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {approve, enrol, invite} from './support/enrolment.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {startNetwork} from './support/network.mjs';
+import {asPilot, startNetwork} from './support/network.mjs';
 import * as office from './support/office.mjs';
 import {readQrCode} from './support/qr_code.mjs';
 import {until} from './support/wait.mjs';
@@ -32,9 +32,7 @@ const sendmail = join(folder, 'sendmail');
 writeFileSync(sendmail, `#!/bin/sh\ncd '${folder}' && cat > part.$$ && mv part.$$ mail.$$\n`, {mode: 0o755});
 const network = await startNetwork({
   validators: ['EC', 'IN'],
-  change: (template) =>
-      template.replace('log_readers = "public"', 'log_readers = "members"\nparameters.confidential_values = false')
-          .replace(/(code = "IN"[^]*?)authority_only/, '$1importer_suffices'),
+  change: (template) => asPilot(template).replace('code = "IN"\n', '$&receipt_policy = "importer_suffices"\n'),
   settings: `\n[access]\nreaders = []\n[mail]\nsendmail = "${sendmail}"\nfrom = "kp@example.org"\n`
 });
 

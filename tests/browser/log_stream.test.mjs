@@ -33,7 +33,7 @@ test('a certificate page updates even if its number is split across chunks', asy
   await waitForLogRequests(1);  // of the work queue
   await browser.go(`${proxy.address}/certificate/EC-0000801`);
   await waitForLogRequests(2);
-  await browser.see('Your browser has verified the digital signatures');
+  await browser.see('Signatures verified');
   proxy.splitWithin = 'EC-0000801';
   send('EC', {action: 'cert.ship', number: 'EC-0000801', seals: ['S-1']});
   await browser.see('In transit');
@@ -90,7 +90,7 @@ test('all windows update, even if they outnumber the browser’s connections', a
   for (let count = 0; count < 8; count++) {
     if (count > 0) others.push(await browser.openWindow('window'));
     await browser.go(page);
-    await browser.see('Your browser has verified the digital signatures');
+    await browser.see('Signatures verified');
   }
   send('EC', {action: 'cert.ship', number: 'EC-0000808', seals: ['S-1']});
   await browser.see('In transit');

@@ -122,7 +122,7 @@ test('with the key of an office every link works, and lists are saved in carats 
   await browser.see('88,000.00');
   assert.match(await saved(), /\r\nBW-0000001,shipped,BW,IN,BW-TRADER-01,IN-TRADER-01,1500\.00,88000\.00,2,/);
   await browser.press('BW-0000001');
-  await browser.see('Your browser has verified the digital signatures');
+  await browser.see('Signatures verified');
 });
 
 test('the front page reports a stopped validator, and an open page resumes after its node restarts', async () => {

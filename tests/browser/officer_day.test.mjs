@@ -8,11 +8,11 @@ import {after, before, test} from 'node:test';
 import {Browser} from './support/browser.mjs';
 import {enrol, invite} from './support/enrolment.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
-import {startNetwork} from './support/network.mjs';
+import {asPilot, startNetwork} from './support/network.mjs';
 import {keyFile, kimberlite, rowsAt} from './support/office.mjs';
 import {until} from './support/wait.mjs';
 
-const network = await startNetwork({validators: ['AE']});
+const network = await startNetwork({validators: ['AE'], change: asPilot});
 const {nodes} = network;
 
 const clicksMax = 15;

@@ -100,7 +100,7 @@ test('an importing officer goes from the check to the record, and on to the rece
   assert.match(await preview(), /Confirm receipt\s+New status\s+Received and confirmed/);
   await sign();
   await browser.see('The importing country has confirmed receipt.');
-  await browser.see('Your browser has verified the digital signatures');
+  await browser.see('Signatures verified');
   assert.match(await textOf('#vouching'), /Only the importing country has confirmed this certificate/);
   assert.match(await textOf('.log li:last-child'), /recorded this step on behalf of another participant \(Angola\)/);
   assert.match(await browser.text(), /Example Mining Lda[^]*mixed: Angola, Namibia/);
@@ -236,7 +236,7 @@ test('a re-export shows the origins of its sources, the importer’s ban, and th
   assert.match(
       await textOf('#origins'),
       /Angola, Namibia\s+75\.00\s+75\.00%\s+unknown origin\s+25\.00[^]*calculated by weight/i);
-  await browser.see('Your browser has verified the digital signatures');
+  await browser.see('Signatures verified');
   await browser.press('View chain of custody');
   assert.match(await textOf('[data-kind=voucher]'), /Recorded by importer only\s+75\.00[^]*opening stock\s+25\.00/);
 });
@@ -374,7 +374,7 @@ test('an exporter that has connected contests a record, and later attests it', a
   await preview();
   await sign();
   await browser.see(', the importing authority responded:');
-  await browser.see('Your browser has verified the digital signatures');
+  await browser.see('Signatures verified');
   await open('new');
   await browser.find('[name=basis]');
   await browser.choose('basis', 'reexport');

@@ -63,7 +63,7 @@ test('an officer in Gaborone issues a certificate and ships the goods', async ()
   await browser.see('ship the goods');
   assert.match(await browser.text(), /1,250\.50 ct of rough diamonds: Botswana → India/);
 
-  await browser.press('Ship the goods');
+  await browser.press('Seal and release');
   await fill({seals: 'S-1, <img src=x onerror=alert(1)>'});
   await sign();
   await browser.see('In transit');
@@ -89,9 +89,9 @@ test('a certificate needs both companies, and a consignee that is not enrolled c
   await browser.type('[name=exporter_trader]', traders.exporter_trader);
   await browser.type('[name=consignee_name]', 'Example Polishing Pvt Ltd');
   await browser.press('Continue');
-  await browser.find('.review .warnings');
-  assert.match(await textOf('.review .warnings'), /that company cannot see the shipment/);
-  assert.doesNotMatch(await textOf('.review .warnings'), /does not identify|names no exporter/);
+  await browser.find('.review .concerns');
+  assert.match(await textOf('.review .concerns'), /that company cannot see the shipment/);
+  assert.doesNotMatch(await textOf('.review .concerns'), /does not identify|names no exporter/);
   await browser.press('Back');
 });
 
@@ -218,7 +218,7 @@ test('a page warns when the node’s data differs from the proof', async (contex
       undefined;
   context.after(() => proxy.stop());
   await browser.go(`http://${nodes.EC}/certificate/${number}`);
-  await browser.see('Your browser has verified the digital signatures');
+  await browser.see('Signatures verified');
   await browser.go(`${proxy.address}/certificate/${number}`);
   await browser.see('DO NOT TRUST THIS PAGE');
 });

@@ -103,7 +103,7 @@ test('the certificate page verifies the dollars, and catches a node that changes
   await show(
       (path) => path.startsWith('/v1/opening/') ? '{"values": []}' : undefined,
       'differ from what the participants signed (US dollars)');
-  await show(() => undefined, 'Your browser has verified the digital signatures');
+  await show(() => undefined, 'Signatures verified');
   await browser.see('88,000.00');
 });
 
@@ -175,7 +175,7 @@ test('a third party prints neither the dollars nor a code, and its page verifies
   assert.doesNotMatch(await browser.text(), /US\$ \d|The QR code reveals/);
   await browser.see('A copy has no QR code');
   await browser.go(`${address}/certificate/${reexport}`);
-  await browser.see('Your browser has verified the digital signatures');
+  await browser.see('Signatures verified');
 });
 
 test('the issuing office gets no original at another government’s node', async () => {

@@ -250,7 +250,7 @@ test('a register of exports issues and then ships, and counts each row once', as
   const rows = [exported(301, today, today), exported(302, today), exported(303, earlier, earlier)];
   assert.equal(await review(exports, ...rows), '3 0 0 0');
   const text = await browser.text();
-  assert.match(text, /register\.csv\s+Issue a certificate · Ship the goods[^]*Issued, not shipped yet: Line 3/);
+  assert.match(text, /register\.csv\s+Issue a certificate · Seal and release[^]*Issued, not shipped yet: Line 3/);
   assert.match(text, /3 new rows to sign[^]*Certificates\s+3\s+Total weight\s+906\.75 ct/);
   assert.doesNotMatch(text, /Skipped lines|to be given|Entered late/);
   await browser.type('[name=late_cause]', reason);
