@@ -90,6 +90,7 @@ test('on a public network, a visitor reaches the published figures and the revie
   await browser.press('Published statistics');
   await browser.see('Not reported. No figures have been published');
   assert.equal(await search(), '?list=published&participant=GH');
+  await browser.click('.nav a[href="/more"]');
   await browser.press('Review visits');
   await browser.find('#visits td');
   assert.doesNotMatch(await browser.text(), /only participants and observers|Only members/);

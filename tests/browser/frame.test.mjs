@@ -16,29 +16,35 @@ after(async () => browser?.close());
 const visibleLinks = () => browser.run(
     `return [...document.querySelectorAll('.nav a')].filter((one) => one.checkVisibility()).map((one) => one.pathname)`);
 
+/// Opens the index of further pages, and expects a link to each of `paths`.
+async function assertIndexHas(...paths) {
+  await browser.click('.nav a[href="/more"]');
+  await browser.find('main .index');
+  const linked = await browser.run('return [...document.querySelectorAll(".index a")].map((one) => one.pathname)');
+  assert.deepEqual(paths.filter((path) => !linked.includes(path)), []);
+}
+
 test('each role has its own navigation, and starts on its first link', async () => {
   await browser.go(`http://${nodes.AE}/`);
   await browser.find('.nav');
   assert.deepEqual(
-      await visibleLinks(),
-      ['/', '/figures', '/flows', '/measures', '/participants', '/library', '/explorer', '/audit']);
-  for (const [party, key, links] of [
-           ['AE', 'trader-AE-TRADER-01', ['/my', '/stock', '/', '/company']],
+      await visibleLinks(), ['/', '/figures', '/measures', '/participants', '/library', '/audit', '/more']);
+  await assertIndexHas('/flows', '/explorer');
+  for (const [party, key, links, indexed] of [
+           ['AE', 'trader-AE-TRADER-01', ['/my', '/stock', '/', '/company', '/more'], ['/library']],
            [
-             'WDC', 'observer',
-             [
-               '/today', '/certificates', '/indicators', '/figures', '/flows', '/scheme', '/library', '/explorer',
-               '/audit'
-             ]
+             'WDC', 'observer', ['/today', '/certificates', '/indicators', '/figures', '/audit', '/more'],
+             ['/flows', '/scheme', '/library', '/explorer']
            ],
            [
-             'AE', 'body-AE-AUTHORITY',
-             ['/today', '/certificates', '/stock', '/traders', '/reports', '/scheme', '/', '/explorer']
+             'AE', 'body-AE-AUTHORITY', ['/today', '/certificates', '/stock', '/traders', '/', '/more'],
+             ['/reports', '/scheme', '/library', '/explorer']
            ],
   ]) {
     await browser.signIn(nodes.AE, keyFile(party, key));
     await browser.find(`.nav [aria-current][href="${links[0]}"]`);
     assert.deepEqual(await visibleLinks(), links);
+    await assertIndexHas(...indexed);
   }
 });
 
@@ -47,15 +53,19 @@ test('on a phone the header is one line, and its menu leads to every page', asyn
   assert.ok(await browser.run('return document.querySelector(".frame").offsetHeight') <= 64);
   assert.deepEqual(await visibleLinks(), []);
   await browser.click('.top [aria-expanded]');
-  assert.equal((await visibleLinks()).length, 8);
+  assert.equal((await visibleLinks()).length, 6);
   await browser.click('.nav a[href="/stock"]');
   await browser.waitFor('the title names the page', 'return /Stock.* – Kimberlite$/.test(document.title)');
   assert.deepEqual(await visibleLinks(), []);
 });
 
-test('after moving between pages there is one footer, which names the operator', async () => {
-  await browser.see('Operator of this server: United Arab Emirates. All times are in UTC.');
+test('after moving between pages there is one footer, and one header, which names the operator', async () => {
+  await browser.see('All times are in UTC.');
+  assert.deepEqual(
+      await browser.run('return [...document.querySelectorAll(".frame .government")].map((one) => one.innerText)'),
+      ['United Arab Emirates']);
+  await browser.find('.frame a[href="/contacts"]');
   assert.deepEqual(
       await browser.run('return [...document.querySelectorAll("body > footer a")].map((one) => one.pathname)'),
-      ['/library', '/contacts', '/audit']);
+      ['/audit']);
 });

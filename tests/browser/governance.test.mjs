@@ -36,20 +36,26 @@ async function textOf(selector) {
 async function fill(fields) {
   for (const [name, value] of Object.entries(fields)) await browser.type(`.step:last-child [name="${name}"]`, value);
 }
+async function openDecisions() {
+  await browser.click('.nav a[href="/more"]');
+  await browser.click('.index a[href="/scheme"]');
+}
 async function sign() {
   await browser.press('Continue');
   await browser.click('.review button.primary');
   await browser.see('Signed and recorded');
 }
 
-const governancePath = /^\/(scheme|reports|measures|participants|participant\/\w+|explorer)(\?list=\w+)?$/;
+const governancePath = /^\/(scheme|reports|reviews|measures|participants|participant\/\w+|explorer)(\?list=\w+)?$/;
 
-/// Follows the navigation, the related links and the tabs, as a user can. Returns the events that these pages offer,
+/// Follows the navigation, the index and the tabs, as a user can. Returns the events that these pages offer,
 /// and the kinds of record that they list.
 async function explore() {
   const [offered, listed] = [new Set(), new Set()];
-  const links = async () => (await all('.nav a, .related a, .page-tabs a', 'one.getAttribute("href")'))
+  const links = async () => (await all('.nav a, .index a, .page-tabs a', 'one.getAttribute("href")'))
                                 .filter((path) => governancePath.test(path));
+  await browser.click('.nav a[href="/more"]');
+  await browser.find('main .index');
   const paths = new Set(await links());
   for (const path of paths) {
     await open(path);
@@ -99,6 +105,7 @@ test('an observer finds its own page, and is not offered a participant’s repor
   await open('/reports');
   await browser.find('[data-event="stats.query"]');
   assert.deepEqual(await all('[data-event="stats.trade"]', '1'), []);
+  await browser.click('.nav a[href="/more"]');
   await browser.press('Your keys and settings');
   await browser.find('[data-event="observer.leave"]');
   assert.equal(await textOf('h1'), 'World Diamond Council');
@@ -106,7 +113,7 @@ test('an observer finds its own page, and is not offered a participant’s repor
 
 test('a participant opens a motion, and another objects on its page', async () => {
   await signIn('BW', 'root');
-  await browser.press('Decisions');
+  await openDecisions();
   await browser.press('Propose a motion');
   await browser.find('[data-proposal]');
   const decided = events.filter(({decides}) => decides).map(({name}) => name);
@@ -117,7 +124,7 @@ test('a participant opens a motion, and another objects on its page', async () =
   await sign();
   await browser.see('the laws of Liberia');
   await signIn('EC', 'root');
-  await browser.press('Decisions');
+  await openDecisions();
   await browser.press('M-GOV');
   await browser.see('Signatures verified');
   assert.equal(await textOf('main .primary'), 'Support the motion');

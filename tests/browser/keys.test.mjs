@@ -94,7 +94,7 @@ test('a passphrase must be long enough and entered twice', async () => {
 });
 
 test('the signed-in key survives navigation and is not stored in plain text', async () => {
-  await open('/explorer');
+  await open('/more');
   await browser.reload();
   await browser.seeHolder('IN-AUTHORITY');
   await browser.go(`http://${nodes.IN}/`);
@@ -160,7 +160,7 @@ test('signing out applies to all tabs, including suspended ones', async () => {
   await isClosed();
   await browser.closeWindow(first);
   // A page restored from the history must be signed out too.
-  await open('/explorer');
+  await open('/more');
   await browser.back();
   await browser.find('#passphrase');
   assert.ok(!(await browser.text()).includes('were signed out automatically'));
@@ -197,7 +197,7 @@ test(
       await browser.signIn(proxy.address.slice('http://'.length), file);
       await passes(29 * 60);
       await browser.click('h1');
-      await open('/explorer');
+      await open('/more');
       await passes(2 * 60);
       await open('/today');
       await browser.seeHolder('IN-AUTHORITY');

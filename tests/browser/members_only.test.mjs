@@ -56,12 +56,13 @@ function kindOf(address) {
   return page === 'table' ? `table/${subject}` : page + (search === '?receipt' ? search : '');
 }
 
-/// Crawls the console, starting from the front page, a certificate and a few lists. Returns the text of each kind of
-/// page.
-async function walk(number) {
+/// Crawls the console, starting from the front page, a certificate and a few lists, and from the pages `unlinked`.
+/// Returns the text of each kind of page.
+async function walk(number, unlinked = []) {
   const home = `http://${nodes.BW}/`;
   const next = [
-    '', `certificate/${number}`, `paper/${number}`, 'table/certificates', 'certificates', 'today', 'participant/BW'
+    '', `certificate/${number}`, `paper/${number}`, 'table/certificates', 'certificates', 'today', 'participant/BW',
+    ...unlinked
   ].map((path) => home + path);
   const seen = {};
   for (let address = next.shift(); address; address = next.shift()) {
@@ -81,13 +82,18 @@ async function walk(number) {
 /// Returns the kinds of page that contain `text`.
 const saying = (seen, text) => Object.keys(seen).filter((kind) => seen[kind].includes(text)).sort();
 
+/// Pages that the index offers neither to a visitor nor to a trader. They can still arrive there by a bookmark.
+const membersPages = ['flows', 'indicators', 'reports', 'scheme'];
+
 const saved = () => browser.savedBy('Download CSV');
 
 test('an anonymous user reads public data, and gets an explanation for the rest', async () => {
-  const seen = await walk('BW-0000001');
+  const seen = await walk('BW-0000001', membersPages);
   assert.deepEqual(
       saying(seen, 'Only members can view this. Sign in to continue.'),
       ['certificates', 'figures', 'indicators', 'paper', 'reports', 'scheme', 'table/certificates']);
+  const {links} = await look(`http://${nodes.BW}/more`);
+  assert.deepEqual(links.map(kindOf).filter((kind) => membersPages.includes(kind)), []);
   assert.match(seen.today, /Sign in/);
   assert.doesNotMatch(seen.today, /BW-0000001/);
   assert.match(seen.certificate, /GENUINE/);
@@ -147,7 +153,7 @@ test('the front page reports a stopped validator, and an open page resumes after
 
 test('a trader reads only the certificates that name the trader', async () => {
   await browser.signIn(nodes.BW, office.keyFile('BW', 'trader-BW-TRADER-01'));
-  const seen = await walk('BW-0000001');
+  const seen = await walk('BW-0000001', membersPages);
   assert.match(seen.my, /BW-0000001/);
   assert.match(seen.paper, /1,500\.00/);
   assert.doesNotMatch(seen['table/certificates'], /IN-0000001/);
@@ -203,7 +209,7 @@ test('an officer reads attached notes in the history, and the printed certificat
   assert.match(
       await textOf('.log'),
       /^Note attached\s+Issued on a forged invoice\s+India[^]*<b>Seen in Dubai<\/b>[^]*\nIssued\n/);
-  assert.match(await textOf('.concern.check'), /forged invoice/);
+  assert.match(await textOf('.problem .check'), /forged invoice/);
   assert.equal(text.match(/Seen in Dubai/g).length, 1);
   const proof = await browser.savedBy('Download proof of this record');
   assert.ok(proof.includes(noted) && !proof.includes('forged invoice'), 'a proof for a bank must omit the notes');

@@ -38,6 +38,7 @@ async function sign() {
 
 test('a participant proposes a measure to the meeting', async () => {
   await signIn('BW');
+  await browser.click('.nav a[href="/more"]');
   await browser.press('Decisions');
   await browser.press('Propose a motion');
   await browser.click('[data-proposal="measure.impose"]');

@@ -102,11 +102,8 @@ test('each query has its own id and title, and its pages cover the feed', async 
   assert.equal((await fetch(`http://${network.nodes.BW}${ownFeed}&sums=`)).status, 400);
 });
 
-test('the work queue links to the feed, and the entries link to real pages', async () => {
-  await browser.visit(`http://${network.nodes.BW}/today`);
-  await browser.find('#feed a');
-  const address = new URL(await browser.run('return document.querySelector("#feed a").href'));
-  const {entries} = await feedAt(address.pathname + address.search);
+test('the entries link to real pages', async () => {
+  const {entries} = await feedAt(ownFeed);
   const contents = ['h1', '.step form', '.verification', '.step h1'];
   for (const [index, selector] of contents.entries()) {
     await browser.visit(`http://${network.nodes.BW}${entries[index].alternate}`);

@@ -137,8 +137,8 @@ test('a chain of custody leads to the stones of an origin that it has only in a 
 });
 
 test('the certificate list includes mixed goods, or says that it does not', async () => {
-  await open('/figures');
-  await browser.click('.related a[href="/certificates"]');
+  await open('/more');
+  await browser.click('a[href="/certificates"]');
   await browser.choose('mined_in', 'BW');
   await browser.see('This filter includes mixed goods');
   assert.deepEqual((await firstWords('main tbody tr')).sort(), [paper, 'BW-0000001', 'IN-0000001', 'IN-0000002']);

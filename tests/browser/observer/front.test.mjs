@@ -51,7 +51,7 @@ test('the front page shows the totals, the network and the measures in plain wor
   assert.match(text, /Ghana\s+Monitored exports\s+An expert must approve each export[^]*Decided by: Plenary/);
   for (const path of ['/explorer', '/audit', '/verify', '/signin', '/contacts'])
     await browser.find(`main a[href="${path}"]`);
-  await until('the footer names the operator', async () => (await textOf('.foot')).includes('Botswana'));
+  await until('the header names the operator', async () => (await textOf('.frame .government')).includes('Botswana'));
 });
 
 test('the contact in the node’s settings appears as text', async () => {
