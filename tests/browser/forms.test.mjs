@@ -27,6 +27,9 @@ const values = (selector) =>
 const errorAt = (name) => browser.run(
     'return document.querySelector(`[name="${arguments[0]}"]`).closest(".field").querySelector(".error").textContent.trim()',
     name);
+/// Returns the node's own words in the error summary, whether or not they are folded away.
+const errorDetails = () => browser.run(
+    'return [...document.querySelectorAll(".error-summary .error-detail bdi")].map((one) => one.textContent)');
 const sign = () => browser.click('.review button.primary');
 
 /// Types `typed` into a field, submits the form, and expects `fault` beside that field.
@@ -167,7 +170,7 @@ test('the node’s refusal appears once at its field, and its own words only in 
       await errorAt('weight_centicarats'),
       'The goods weigh more than declared. Hold them until the certificate is corrected, or refuse them.');
   assert.equal((await texts('.error-summary li')).length, 1);
-  assert.match((await texts('.error-summary small'))[0], /by more than the tolerance of 0\.50%/);
+  assert.match((await errorDetails())[0], /by more than the tolerance of 0\.50%/);
 });
 
 test('a generated form lists all errors at once, also inside a list', async () => {
@@ -175,6 +178,7 @@ test('a generated form lists all errors at once, also inside a list', async () =
   await browser.find('[name=issue_day]');
   await browser.type('[name=parcels]', 'two');
   await browser.type('[name="hs_lines[0].weight_centicarats"]', '12');
+  await browser.click('details.folded > summary');
   await browser.type('[name=scan_digest]', 'abc');
   await browser.press('Continue');
   assert.deepEqual(await texts('.error-summary li'), [
@@ -212,7 +216,7 @@ test('a refusal shows localised advice at its field', async () => {
   await browser.find('.error-summary');
   const advice = JSON.parse(readFileSync(new URL('../../node/console/words/reasons/fr.json', import.meta.url)));
   assert.equal(await errorAt('number'), advice.DUPLICATE_NUMBER);
-  assert.deepEqual(await texts('.error-summary small'), ['the number IN-0000501 has already been used']);
+  assert.deepEqual(await errorDetails(), ['the number IN-0000501 has already been used']);
   await browser.run('localStorage.removeItem("kimberlite-language")');
 });
 

@@ -99,7 +99,7 @@ test('an importing officer goes from the check to the record, and on to the rece
   await fill({weight_centicarats: '300', parcels: '1'});
   assert.match(await preview(), /Confirm receipt\s+New status\s+Received and confirmed/);
   await sign();
-  await browser.see('The importing country has confirmed receipt.');
+  await browser.see('Receipt confirmed by the authority');
   await browser.see('Signatures verified');
   assert.match(await textOf('#vouching'), /Only the importing country has confirmed this certificate/);
   assert.match(await textOf('.log li:last-child'), /recorded this step on behalf of another participant \(Angola\)/);
@@ -126,7 +126,10 @@ test('a second record of the number is held, and its receipt needs a cause', asy
   await fillRecord(browser, {origins: 'Angola, NA', exporter_name: undefined});
   assert.match(await preview(), new RegExp(`already been presented: ${ours}[^]*New status\\s+Held`));
   await sign();
-  assert.match(await textOf('[data-concern=presented_twice]'), new RegExp(`${ours}[^]*${theirs}`));
+  await browser.find('.problem [data-concern=presented_twice]');
+  assert.deepEqual(
+      await browser.run('return [...document.querySelectorAll(".problem #records a")].map((one) => one.pathname)'),
+      [ours, theirs].map((id) => `/certificate/${id}`));
   await browser.act('receipt.confirm');
   await fill({weight_centicarats: '300', parcels: '1'});
   await browser.press('Continue');
@@ -389,7 +392,8 @@ test('an exporter that has connected contests a record, and later attests it', a
   await browser.press('Confirm as genuine');
   await preview();
   await sign();
-  await browser.see('The exporting country has confirmed this certificate.');
+  await browser.see('Confirmed as genuine by the exporting country');
+  assert.doesNotMatch(await browser.text(), /Only the importing country has confirmed/);
 });
 
 test('the register of an exporter that has connected attests records, and issues none of them again', async (t) => {
@@ -561,8 +565,10 @@ test('a second document keeps its number and its own exporter, even if the respo
   await browser.find('#notice');
   await browser.visit(`${proxy.address}/import?record`);
   await fillRecord(browser, {number: 'NA 700', exporter_name: 'Second Sample Ltd', importer_trader: 'Other Gems'});
+  await browser.see('This is not an enrolled company. Its name stays at your office');
+  await fill({importer_trader: 'IN-TRADER-77'});
   await browser.press('Continue');
-  await browser.see('Other Gems is not in the list of enrolled companies');
+  await browser.see('IN-TRADER-77 is not in the list of enrolled companies');
   await fill({importer_trader: 'sample gems nv'});
   await browser.press('Continue');
   await browser.see('keep the number and give the reason');

@@ -134,9 +134,10 @@ test('the diagram leads from the licences to the re-export, and its links are as
 test('the page and the command list each concern of the chain once, with its record', async () => {
   const listed = await all('.concerns .concern');
   assert.equal(listed.length, 2);
-  assert.match(listed[0], new RegExp(`^Stop\\s+Number presented twice[^]*Applies to: ${recorded}$`));
+  assert.match(listed[0], new RegExp(`^Stop\\s+Number presented twice[^]*Applies to: ${recorded}(\\n|$)`));
   assert.match(
-      listed[1], /^Check\s+Licence revoked[^]*digging outside the area[^]*Applies to: BW-0000001, Licence BW-L-2$/);
+      listed[1],
+      /^Check\s+Licence revoked[^]*digging outside the area[^]*Applies to: BW-0000001, Licence BW-L-2\s+Recorded by: Botswana, .*$/);
   assert.match(
       office.kimberlite('trace', subject),
       new RegExp(`^STOP: ${recorded}: More than one .*\nCHECK: licence/BW-L-2: BW revoked .*\n\nrelation`));

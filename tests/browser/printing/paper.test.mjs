@@ -61,7 +61,7 @@ async function assertScanAgrees({details, pages, scan}) {
 
 test('an original needs the names of both companies and of the authority', async () => {
   await browser.visit(`http://${nodes.IN}/certificate/${valid}`);
-  await browser.click(`a.btn[href="/paper/${valid}"]`);
+  await browser.press('Print certificate');
   await browser.see('first enter the names of both companies');
   await enterConsignees(valid, second, third);
   await browser.reload();
@@ -107,6 +107,7 @@ test('a reprint needs a reason, and a lost response does not count twice', async
   assert.match((await printOriginal(valid)).pages[0], /Print 2 ·/);
   await browser.visit(`http://${nodes.IN}/certificate/${valid}`);
   await browser.see('Originals printed: 2');
+  await browser.press('Correct a mistake');
   await browser.press('Edit the importer');
   await browser.see('still scans as valid');
 });

@@ -126,8 +126,13 @@ const exportRow = (serial, consignee = `Buyer ${serial} Lda`) => `IN-0000${seria
 
 test('a register of imports shows both the record and the receipt of a row', async () => {
   await upload(importHeadings, importRow('AO-0000001', 'Botswana,mixed'), importRow('AO-0000002', 'Angola,Russia'));
-  await browser.see('Botswana · unknown origin · Angola · Russia');
-  const {reviewed, logged} = await signAndCompare();
+  await browser.see('Angola · Russian Federation · Botswana · unknown origin');
+  const notes = await browser.run('return [...document.querySelectorAll("p.routine")].map((one) => one.innerText)');
+  const {reviewed: shown, logged} = await signAndCompare();
+  // The second row has warnings, so the review shows it first.
+  assert.deepEqual(
+      shown.map(({texts}) => texts.number), ['AO-0000002', 'AO-0000002-IN', 'AO-0000001', 'AO-0000001-IN']);
+  const reviewed = [...shown.slice(2), ...shown.slice(0, 2)];
   assert.deepEqual(reviewed.slice(0, 2).map(({action}) => action), ['cert.record', 'receipt.confirm']);
   assert.equal(reviewed[0].texts.origins, 'Mixed: Botswana, unknown origin');
   assert.deepEqual([reviewed[0].marks.expiry_date, reviewed[1].marks.body], ['automatic', 'automatic']);
@@ -138,6 +143,8 @@ test('a register of imports shows both the record and the receipt of a row', asy
   const {seals: _, ...withoutSeals} = reviewed[0].texts;
   for (const texts of [withoutSeals, {...reviewed[0].texts, origins: 'Botswana'}])
     assert.throws(() => assertShows([{...reviewed[0], texts}, ...reviewed.slice(1)], logged), assert.AssertionError);
+  // The note about the row's first event survives the second one.
+  assert.match(notes.join('\n'), /^AO-0000001, line 2: .*of unknown origin/m);
 });
 
 test('a receipt that is completed differently after its certificate was recorded is not signed', async () => {
@@ -291,7 +298,7 @@ test('a long register has pages and a search, and its legend finds the marked ro
   await upload(exportHeadings, ...rows);
   await browser.press('Leave the remaining companies without a trader ID');
   await submitAnswers();
-  await browser.see('Lines 2–31: The certificate has no trader ID for the importing company');
+  await browser.see('Lines 2–31: The importing company has no trader ID here');
   const first = await numbers();
   await browser.press('Next page');
   assert.deepEqual([...first, ...await numbers()], rows.map((row) => row.split(',')[0]));

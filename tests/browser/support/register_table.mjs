@@ -213,7 +213,7 @@ async function importInConsole(browser, file, answers) {
   }
   const known = Number((await countsIn(browser)).unchanged);
   const [checks, rows] = await browser.run(`const all = (selector) => [...document.querySelectorAll(selector)];
-    return [all('.review .concern.check').map((one) => one.dataset.concern),
+    return [all('.review .concerns .check[data-concern]').map((one) => one.dataset.concern),
             all('.signed-rows tbody tr').map((row) => [!!row.querySelector('.check, .stop'), row.innerText])];`);
   for (const [hasAlert, text] of rows) assert.ok(!hasAlert || !text.includes('Passed'), text);
   if (rows.length > 0) {
