@@ -123,7 +123,7 @@ Result<std::size_t> compare_some(OfficeClient& office, Lines lines,
     const auto* other = (*results)[at].if_object();
     if (other == nullptr || other->empty()) continue;
     warnings[lines[at]->number] = prepare::make_warning(
-        "other_name",
+        prepare::kOtherName,
         "{trader} is {name} on the certificate {number}. Check the pseudonym, because its holder will read the price "
         "and be recorded as the importer.",
         {{"trader", lines[at]->event->certificate_issue().importer_trader()},

@@ -105,6 +105,7 @@ constexpr auto kFindingRules = [] {
       {kOpeningLot,             {kWarn,   kWarn,   kStop,   kStop},   may_count_twice},
       {kOpeningLot,             {kWarn,   kWarn,   kAsk,    kAsk}},
       {kOwnProduction,          {kWarn,   kWarn,   kAsk,    kAsk}},
+      {kOtherName,              {kWarn,   kWarn,   kAsk,    kAsk}},
       // Released difference: a program may report broken seals by omitting the flag.
       {kSealsUnconfirmed,       {kAvoid,  kWarn,   kAvoid,  kAvoid}},
       {"held",                  {kWarn,   kWarn,   kStop,   kStop},   ends_hold},

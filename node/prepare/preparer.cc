@@ -155,6 +155,7 @@ void Preparer::assess(const LedgerView& ledger, const Intention& intention, Revi
     result.advice.warnings.push_back(make_warning(
         kPriceInText,
         "An earlier row about these goods was left out, because it seems to contain a price. Correct it first."));
+  if (intention.name_warning) result.advice.warnings.push_back(*intention.name_warning);
   auto refusal = draw_consequences(
       {.way = intention.way,
        .event = result.event,

@@ -38,8 +38,9 @@ struct Intention {
   std::size_t further_lots = 0;       ///< How many lots an allocation counts beyond those that it takes.
   bool keeps_consignee_name = false;  ///< As in SigningParty.
   bool shares_reason = false;         ///< As in Circumstances.
-  std::span<const std::string> despite = {};  ///< As in Circumstances.
-  std::span<const v1::Event> documents = {};  ///< The document.add events that follow it in its envelope.
+  std::span<const std::string> despite = {};      ///< As in Circumstances.
+  std::span<const v1::Event> documents = {};      ///< The document.add events that follow it in its envelope.
+  std::optional<EventWarning> name_warning = {};  ///< A kOtherName warning, which comes from the office's records.
 };
 
 /// A completed event with plaintext prices, and what its signer must know first.

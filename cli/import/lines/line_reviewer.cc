@@ -35,6 +35,13 @@ LeftOut stopped_line(const LineResult& result) {
   return {LineOutcome::kStopped, {Reason::WRONG_STATE, "", absl::StrJoin(causes, ". "), remedy + "."}};
 }
 
+std::optional<prepare::EventWarning> name_warning(const ImportOptions& options, std::uint64_t line,
+                                                  const v1::Event& event) {
+  const auto found = options.name_warnings.find(line);
+  if (found == options.name_warnings.end() || !event.has_certificate_issue()) return std::nullopt;
+  return found->second;
+}
+
 }  // namespace
 
 LineReviewer::LineReviewer(ImportContext& context, const ImportFile& file)
@@ -58,9 +65,6 @@ Result<LineStep> LineReviewer::review(ActiveLine& active, Submission stated, std
   // The row's record may have had warnings.
   reviewed.advice.warnings.insert(reviewed.advice.warnings.begin(), advice.warnings.begin(), advice.warnings.end());
   advice = std::move(reviewed.advice);
-  if (const auto named = context_.options.name_warnings.find(active.line->number);
-      named != context_.options.name_warnings.end() && stated.event.has_certificate_issue())
-    advice.warnings.push_back(named->second);
   if (reviewed.allocation && reviewed.allocation->refusal) {
     TRY(context_.backend.check_records_current());
     TRY_ASSIGN(Error shortage, explain(active, stated.event, *reviewed.allocation->refusal));
@@ -121,7 +125,8 @@ Result<prepare::Review> LineReviewer::prepare_event(const ActiveLine& active, Su
       .public_key = std::string(signer.key->public_key().view()),
       .keeps_consignee_name = line.foreign_party && !line.foreign_party->name.empty(),
       .shares_reason = line.printed != nullptr,
-      .despite = despite};
+      .despite = despite,
+      .name_warning = name_warning(context_.options, line.number, stated.event)};
   const auto use = [&](const prepare::LedgerView& view) { return preparer_.review(view, intention); };
   TRY_ASSIGN(prepare::Review reviewed, context_.read(active, use, prepare::needs_prices(stated.event)));
   // Without the tables, later rows would take the lots of this one.

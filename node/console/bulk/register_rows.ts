@@ -152,6 +152,7 @@ async function applyPlan(check: EncryptionCheck, row: Row, completed: Completed)
     filled: completed.filled,
     fault: record.fault,
     warnings: [...record.warnings, ...obstacle ? [{code: 'only_recorded', text}] : completed.warnings],
+    notes: [...record.notes, ...obstacle ? [] : completed.notes],
     assessment: isHeld ? record.assessment : completed.assessment,
     isOnlyRecorded: obstacle !== ''
   });
@@ -170,7 +171,8 @@ async function applyExport(check: EncryptionCheck, row: Row, issue: Completed, s
     return;
   }
   const plan = {...issue.plan, ...shipment.plan as RowPlan, values: {...issue.plan?.values, ...shipment.plan?.values}};
-  await applyPlan(check, row, {...shipment, plan, warnings: [...issue.warnings, ...shipment.warnings]});
+  const [warnings, notes] = [[...issue.warnings, ...shipment.warnings], [...issue.notes, ...shipment.notes]];
+  await applyPlan(check, row, {...shipment, plan, warnings, notes});
   if (row.fault) row.wasRecorded = true;
 }
 

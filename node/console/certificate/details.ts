@@ -10,6 +10,7 @@ import {card, facts} from '../ui/layout';
 import {capitalized, carats, day, dollars, translate, translateName} from '../words/words';
 
 import {Contents} from './contents';
+import {tracedShare} from './origins';
 
 function party({certificate, companies, participants}: Contents, side: Side): Child {
   const trader = certificate[`${side}_trader`];
@@ -50,6 +51,7 @@ function writeOffFacts(certificate: Row<'certificates'>): [string, Child][] {
 export function detailsCard(contents: Contents): HTMLElement {
   const {certificate, goods, participants} = contents;
   const {received, vouched_by: voucher, receipt_vouched_by: receiptVoucher} = certificate;
+  const origins = originsText(originsIn(certificate), (code) => territoryName(code, participants));
   const related = (number: Cell) => number ? h('a', {href: `/certificate/${number}`}, number) : null;
   return card(
       translate('details_title'),
@@ -58,7 +60,7 @@ export function detailsCard(contents: Contents): HTMLElement {
           [translate('paper_exporter'), party(contents, 'exporter')],
           [translate('paper_importer'), party(contents, 'importer')],
           [translate('details_type'), certificate['basis'] && capitalized(translateName(String(certificate['basis'])))],
-          [translate('paper_origin'), originsText(originsIn(certificate), (code) => territoryName(code, participants))],
+          [translate('paper_origin'), origins && [origins, tracedShare(contents)]],
           [translate('field_zone'), certificate['zone']],
           [translate('field_sources'), certificate['allocated'] ? translate('allocated_mark') : null],
           [translate('goods'), goods.length > 0 ? h('ul', {}, goods.map(goodsLine)) : null],

@@ -1,4 +1,4 @@
-// Summarizes the origins of mixed goods.
+// Summarizes where a certificate's goods come from.
 import {licenceReservation, shareTable, wholeOf} from '../custody/shares';
 import {h} from '../ui/dom';
 import {card} from '../ui/layout';
@@ -6,16 +6,22 @@ import {percentOf, translate} from '../words/words';
 
 import {Contents} from './contents';
 
-/// Returns null unless the goods have several origins.
-export function originsCard({shares, participants, assessment}: Contents): HTMLElement|null {
-  if (shares.filter(({kind}) => kind === 'origin').length < 2) return null;
+/// Renders the share of the goods that is traced to a mine, or returns null if there is none.
+export function tracedShare({shares, assessment}: Contents): HTMLElement|null {
   const mined = shares.find(({kind, name}) => kind === 'reach' && name === 'mine');
-  const traced = mined && translate('origins_traced', {share: percentOf(mined.centicarats, wholeOf(shares, 'reach'))});
-  const element = card(translate('origins_title'), [
-    shareTable(shares, 'origin', participants),
-    h('footer', {}, mined && licenceReservation(assessment.concerns),
-      h('small', {}, traced, ' ', translate('shares_method')))
-  ]);
+  if (!mined) return null;
+  const share = percentOf(mined.centicarats, wholeOf(shares, 'reach'));
+  return h(
+      'div', {id: 'traced'}, h('small', {}, translate('origins_traced', {share})),
+      licenceReservation(assessment.concerns));
+}
+
+/// Returns null unless the goods have several origins.
+export function originsCard({shares, participants}: Contents): HTMLElement|null {
+  if (shares.filter(({kind}) => kind === 'origin').length < 2) return null;
+  const element = card(
+      translate('origins_title'),
+      [shareTable(shares, 'origin', participants), h('footer', {}, h('small', {}, translate('shares_method')))]);
   element.id = 'origins';
   return element;
 }

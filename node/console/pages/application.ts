@@ -85,8 +85,10 @@ function checkNotes({countries}: FormContext, {problem, warnings, notes, assessm
   const findings = concernPanel(assessment, countries, {warnings, notes});
   if (!problem && warnings.length === 0 && isClear(assessment))
     return [alertBox('done', translate('application_check_passed')), findings];
-  const texts =
-      [h('h2', {}, translate('application_refused')), h('p', {}, problem?.message), errorDetail(problem?.detail)];
+  const texts = [
+    h('h2', {}, translate('application_refused')), h('p', {}, problem?.message),
+    errorDetail(problem?.message, problem?.detail)
+  ];
   return [problem ? alertBox('blocked', texts) : null, findings];
 }
 

@@ -50,7 +50,7 @@ const explorer: Destination = {
 
 function isOffered({key, status, hasDocuments}: Ledger, {path, isPublic}: Destination): boolean {
   if (navigationOf(key).some(([shown]) => shown === path) || (path === 'library' && !hasDocuments)) return false;
-  const isMember = key !== undefined && key.kind !== 'trader' && key.kind !== 'administrator';
+  const isMember = key !== undefined && !['trader', 'administrator', 'delegate'].includes(key.kind);
   return isPublic || isMember || status.log_readers === 'public';
 }
 

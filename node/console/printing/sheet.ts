@@ -119,7 +119,7 @@ export function companyOnPaper({companies}: Sheet, side: Side): HTMLElement|null
   const company = companies[side];
   if (!company) return null;
   const address = oneLine(company.address);
-  return h('span', {class: 'company'}, h('bdi', {}, company.name), h('bdi', {class: 'address'}, address));
+  return h('span', {class: 'company'}, h('bdi', {}, company.name), ' ', h('bdi', {class: 'address'}, address));
 }
 
 /// Renders the revision, the changes and the replaced certificate for a preprinted form, or returns null if there are

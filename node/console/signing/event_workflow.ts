@@ -55,7 +55,7 @@ export async function startEvent(
   const number = given.hidden?.includes('number') ? String(given.values['number']) : '';
   const subject = number || (given.hidden?.includes('id') ? String(given.values['id'] ?? '') : '');
   const heading = () => pageHead(given.label ?? actionLabel(kind.name), {lead: subject});
-  const [figures, documents, nameFields] = await Promise.all([
+  const [figures, documents, seller] = await Promise.all([
     loadFigures(ledger, name, given.values['number']),
     name === 'review.publish' && subject ? publicationOffer(ledger, subject) : given.documents,
     exporterFields(ledger, name, number)
@@ -80,8 +80,9 @@ export async function startEvent(
     });
   };
   const open = () => {
-    const moreFields = [...given.moreFields ?? [], ...nameFields];
-    const form = eventForm(ledger, schema, kind, {...given, documents, moreFields}, review);
+    const moreFields = [...given.moreFields ?? [], ...seller.fields];
+    const values = {...seller.values, ...given.values};
+    const form = eventForm(ledger, schema, kind, {...given, values, documents, moreFields}, review);
     const above = figures && h('div', {}, figures(form.read()));
     if (above) form.element.addEventListener('input', () => replace(above, figures(form.read())));
     showForm(place, heading(), form, given.context?.() ?? above);

@@ -12,14 +12,21 @@ import {FollowUp} from './follow_up';
 
 const askingEvents = ['cert.arrive', 'receipt.confirm'];
 
-/// Returns the fields to add to an event's form, which are none unless the office lacks an import's exporter.
-export async function exporterFields(ledger: Ledger, event: string, number: string): Promise<Field[]> {
-  if (!askingEvents.includes(event) || !number || !isOwnOfficer(ledger)) return [];
+/// Returns the fields to add to an event's form, which are none once the office has stored the import's exporter. A
+/// name from an earlier import is only their first value, because the officer has yet to compare it with this paper.
+export async function exporterFields(
+    ledger: Ledger, event: string, number: string): Promise<{fields: Field[], values: Fields}> {
+  const none = {fields: [], values: {}};
+  if (!askingEvents.includes(event) || !number || !isOwnOfficer(ledger)) return none;
   const [[certificate], names] =
       await Promise.all([ledger.query('certificates', {number}), loadCompanyNames(ledger, [{number}])]);
-  if (certificate?.['importer'] !== names.participant || names.details(certificate, 'exporter')?.name) return [];
-  return ['consignor_name', 'consignor_address'].map(
-      (name) => ({number: 0, name, json: name, kind: 'text', optional: true}));
+  if (certificate?.['importer'] !== names.participant || names.stored({number})?.name) return none;
+  const known = names.details(certificate, 'exporter');
+  const values = {consignor_name: known?.name ?? '', consignor_address: known?.address ?? ''};
+  return {
+    fields: Object.keys(values).map((name) => ({number: 0, name, json: name, kind: 'text', optional: true})),
+    values
+  };
 }
 
 /// Takes those fields out of the form's event. If they are filled in, also returns their part of the review, and the

@@ -102,7 +102,7 @@ function failure(ledger: Ledger, isUnknown: boolean, error: unknown): HTMLElemen
   const [advice, ...detail] = error instanceof Refusal ? text.split('\n') : [text];
   return alertBox(
       isUnknown ? 'attention' : 'blocked', h('h3', {}, translate(isUnknown ? 'maybe_recorded' : 'nothing_recorded')),
-      h('p', {class: 'reason'}, advice), errorDetail(detail.join('\n')), remedyLink(error),
+      h('p', {class: 'reason'}, advice), errorDetail(advice, detail.join('\n')), remedyLink(error),
       isUnknown && hasUnstoredSignature(ledger) ? h('p', {}, translate('signature_not_stored')) : null);
 }
 

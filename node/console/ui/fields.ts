@@ -1,5 +1,5 @@
 // Form fields and their errors. A form lists all of its errors in one summary, and repeats each beside its field.
-import {TextKey, translate, translateCount} from '../words/words';
+import {isBroadAdvice, TextKey, translate, translateCount} from '../words/words';
 
 import {Child, h, replace} from './dom';
 import {icon} from './icons';
@@ -70,10 +70,12 @@ export function focusOn(control: HTMLElement): void {
   (control.querySelector<HTMLElement>('input,select,textarea,button') ?? control).focus({preventScroll: true});
 }
 
-/// Folds the node's own English words away, because the advice above them is normally enough.
-export function errorDetail(detail: string|undefined): HTMLElement|null {
+/// Renders the node's own English words below `advice`. They are folded away if the advice is enough.
+export function errorDetail(advice: string|undefined, detail: string|undefined): HTMLElement|null {
   if (!detail) return null;
-  return h('details', {class: 'error-detail'}, h('summary', {}, translate('record_details')), h('bdi', {}, detail));
+  return h(
+      'details', {class: 'error-detail', open: isBroadAdvice(advice ?? '')},
+      h('summary', {}, translate('record_details')), h('bdi', {}, detail));
 }
 
 /// Renders fields that few users need behind a summary. They are shown at once if `isOpen`, and when one has an error.
@@ -97,7 +99,7 @@ function errorSummary(errors: FieldError[]): HTMLElement {
   const item = ({control, message, detail, remedy}: FieldError) =>
       h('li', {},
         control ? h('button', {type: 'button', class: 'link', click: () => focusOn(control)}, message) : message,
-        errorDetail(detail), remedy);
+        errorDetail(message, detail), remedy);
   const title =
       errors.every(({control}) => control) ? translateCount('errors_title', errors.length) : translate('errors_other');
   return h(

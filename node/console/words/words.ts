@@ -88,6 +88,17 @@ export function translateRefusal(reason: string, detail: string): string {
   return [remedies[reason], detail].filter(Boolean).join('\n');
 }
 
+/// The reasons that cover so many cases that their advice cannot say what is wrong.
+const broadReasons = [
+  'BAD_AMOUNT', 'BAD_DATES', 'BAD_REQUEST', 'CORRECTION_NOT_ALLOWED', 'FIELD_OUT_OF_RANGE', 'MISSING_FIELD',
+  'NOT_ELIGIBLE', 'NOT_FOUND', 'SIGNER_NOT_AUTHORISED', 'TEXT_TOO_LONG', 'WRONG_STATE'
+];
+
+/// Returns true if the user cannot act on this advice without the node's own message.
+export function isBroadAdvice(advice: string): boolean {
+  return broadReasons.some((reason) => remedies[reason] === advice);
+}
+
 /// Selects and stores the language. The texts change when the next page is drawn.
 export function selectLanguage(tag: string): void {
   storeLanguage(tag);

@@ -49,6 +49,8 @@ inline constexpr std::string_view kOpeningLot = "opening_lot";
 inline constexpr std::string_view kRecordedExport = "recorded_export";
 /// The warning that a reason seems to contain a price that some of its readers may not see.
 inline constexpr std::string_view kPriceInText = "price_in_text";
+/// The warning that the office last used the consignee's pseudonym for another company.
+inline constexpr std::string_view kOtherName = "other_name";
 
 /// Returns false if the event cannot get kPriceInText, whatever the ledger holds.
 bool may_reveal_price(const v1::Event& event);

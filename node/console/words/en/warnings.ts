@@ -97,7 +97,8 @@ export const warningTexts = {
       ' BW-TRADER-01.',
   malformed_trader: 'Enter a registered trader ID, such as BW-TRADER-01. Never enter a company’s name here.',
   doubt_ambiguous: 'Several certificates have the number {number}. Enter one of these IDs instead: {ids}.',
-  doubt_unknown_origin: 'Some of these diamonds are of unknown origin. The certificate will state that.',
+  doubt_unknown_origin:
+      'Some or all of these diamonds have no country of origin, so their origin will be recorded as unknown.',
   doubt_before_shipment:
       'The receipt would be dated before the shipment of {date}. Check both dates. The exporter can correct the ' +
       'date of shipment.',
