@@ -317,7 +317,7 @@ test('production is traced back to the licence', async () => {
     office.send('BW', event);
   await certificate(mined.number);
   await open(`certificate/${mined.number}`);
-  assert.match(await textOf('#origins'), /Traced to a mine: 100\.00%/);
+  assert.match(await textOf('#traced'), /Traced to a mine: 100\.00%/);
   await browser.press('View chain of custody');
   assert.match(
       await textOf('[data-id="production/BW-P-1"]'), /BW-P-1\s+60\.00 ct[^]*Mine licence BW-L-1\s+Holder: MINE-1/);

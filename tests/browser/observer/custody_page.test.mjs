@@ -92,8 +92,8 @@ after(async () => {
 
 test('the diagram leads from the licences to the re-export, and its links are as wide as their carats', async () => {
   await browser.visit(`${proxy.address}/certificate/${subject}`);
-  assert.match(
-      await textOf('#origins'), /Botswana\s+600\.00\s+60\.00%[^]*revoked or cancelled\.\s+Traced to a mine: 50\.00%/);
+  assert.match(await textOf('#origins'), /Botswana\s+600\.00\s+60\.00%/);
+  assert.match(await textOf('#traced'), /Traced to a mine: 50\.00%[^]*revoked or cancelled\./);
   await browser.press('View chain of custody');
   await browser.see(verified);
   assert.deepEqual(await all('[role=alert] .alert'), []);
@@ -134,10 +134,9 @@ test('the diagram leads from the licences to the re-export, and its links are as
 test('the page and the command list each concern of the chain once, with its record', async () => {
   const listed = await all('.concerns .concern');
   assert.equal(listed.length, 2);
-  assert.match(listed[0], new RegExp(`^Stop\\s+Number presented twice[^]*Applies to: ${recorded}(\\n|$)`));
-  assert.match(
-      listed[1],
-      /^Check\s+Licence revoked[^]*digging outside the area[^]*Applies to: BW-0000001, Licence BW-L-2\s+Recorded by: Botswana, .*$/);
+  assert.match(listed[0], new RegExp(`^Stop\\s+Number presented twice[^]*Applies to: ${recorded}$`));
+  assert.match(listed[1], /^Check\s+Licence revoked[^]*digging outside the area/);
+  assert.match(listed[1], /Applies to: BW-0000001, Licence BW-L-2\s+Recorded by: Botswana, .*$/);
   assert.match(
       office.kimberlite('trace', subject),
       new RegExp(`^STOP: ${recorded}: More than one .*\nCHECK: licence/BW-L-2: BW revoked .*\n\nrelation`));

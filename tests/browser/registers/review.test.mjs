@@ -144,7 +144,7 @@ test('a register of imports shows both the record and the receipt of a row', asy
   for (const texts of [withoutSeals, {...reviewed[0].texts, origins: 'Botswana'}])
     assert.throws(() => assertShows([{...reviewed[0], texts}, ...reviewed.slice(1)], logged), assert.AssertionError);
   // The note about the row's first event survives the second one.
-  assert.match(notes.join('\n'), /^AO-0000001, line 2: .*of unknown origin/m);
+  assert.match(notes.join('\n'), /^AO-0000001, line 2: .*origin will be recorded as unknown/m);
 });
 
 test('a receipt that is completed differently after its certificate was recorded is not signed', async () => {
