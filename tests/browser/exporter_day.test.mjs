@@ -9,6 +9,7 @@ import {after, before, test} from 'node:test';
 import {attach, fillInspection} from './support/application.mjs';
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
+import {seeErrorDetail} from './support/error_detail.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {asPilot, startNetwork} from './support/network.mjs';
 import * as office from './support/office.mjs';
@@ -219,6 +220,7 @@ test('a trader re-exports from its own stock, and the officer corrects what the 
   await submitApplication(4);
 
   await open(officer, 'application/4');
+  await seeErrorDetail(officer, 'not registered the trader EC-NOBODY');
   assert.match(
       await textOf(officer, 'main .alert.blocked'),
       /did not pass the automatic checks[^]*not registered the trader EC-NOBODY/);
@@ -320,6 +322,7 @@ test('a copy of a re-export has no amounts and no exhausted source, and keeps it
     await officer.type(`[name="${amounts[at]}"]`, text);
   await officer.press('Take 15.00 ct more from this lot');
   await officer.type('[name=consignee_name]', 'Fictional Rough BV');
+  assert.deepEqual(await valuesOf(officer, 'consignee_address', 'importer_trader'), ['', '']);
   await officer.press('Continue');
   await officer.press('Save draft for a colleague');
   await officer.see('The draft is saved.');

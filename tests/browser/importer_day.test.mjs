@@ -134,7 +134,7 @@ test('an importer who has only a link enrols, is notified, and confirms a receip
   await phone.click('[name=seals][value=unseen]');
   await phone.type('[name=parcels]', '2');
   await phone.press('Continue');
-  assert.match(await textOf(phone, '.review .compare'), /1,500\.00\s+1,499\.90[^]*Sealed\s+Not reported/);
+  assert.match(await textOf(phone, '.review .compare'), /1,500\.00\s+1,499\.90[^]*Seals\s+S-1\s+Not reported/);
   await sign();
   context.diagnostic(`from the link to the signed confirmation: ${phone.clicks} taps`);
   assert.ok(phone.clicks <= tapsMax, `${phone.clicks} taps`);
@@ -143,7 +143,7 @@ test('an importer who has only a link enrols, is notified, and confirms a receip
 
 test('the importer corrects the report, with a comment for the office', async () => {
   await phone.press('View your report');
-  assert.match(await textOf(phone, '.compare'), /Sealed\s+Not reported/);
+  assert.match(await textOf(phone, '.compare'), /Seals\s+S-1\s+Not reported/);
   await phone.press('Correct my delivery report');
   await phone.see('You previously reported 1,499.90 ct');
   await phone.press('Continue');
@@ -258,7 +258,7 @@ test('the importer’s name does not verify the receipt of another trader', asyn
   const other = 'BW-0000006';
   office.issue(other, 'EC');
   office.send('BW', {action: 'cert.ship', number: other});
-  office.send('EC', {action: 'receipt.confirm', number: other});
+  office.send('EC', {action: 'receipt.confirm', number: other, cause: 'Goods are still in customs'});
   await phone.signIn(node, office.keyFile('EC', 'trader-EC-TRADER-01'));
   await phone.click(`#received a[href="/paper/${other}?receipt"]`);
   await phone.see('but not the importing company’s name');

@@ -115,6 +115,7 @@ test('a live update keeps the filter, the focus and the selection', async () => 
   assert.deepEqual(state, ['pkt', `select-${short}`, true, `/several/receipt.confirm?numbers=${short}`]);
 });
 
+// Under the default receipt policy, the reported shortfall also puts the goods on hold.
 test('a discrepancy that the importer reports reaches the open queue', async () => {
   sendAs(trader, {
     action: 'receipt.acknowledge',
@@ -135,6 +136,8 @@ test('a discrepancy that the importer reports reaches the open queue', async () 
 });
 
 test(`ten arrivals take at most ${clicksMax} clicks from the queue to signed receipts`, async () => {
+  const delivery = {action: 'receipt.acknowledge', carats: '800.00', parcels: 2, seals_intact: true};
+  for (const number of arrivals) sendAs(trader, {...delivery, number});
   await browser.visit(`${home}/today`);
   browser.clicks = 0;
   await browser.type('[name=filter]', 's394');
@@ -177,15 +180,15 @@ test('a search lists the matches of a trader, company, country or state', async 
   assert.equal(await search('echantillon'), '/certificates');
 
   const cases = [
-    ['ÉCHANTILLON gems', all], ['trader-02', all], ['botswana', arrivals], ['emirates', all], ['held', [held]],
-    ['In transit', [short, late]]
+    ['ÉCHANTILLON gems', all], ['trader-02', all], ['botswana', arrivals], ['emirates', all], ['In transit', [late]],
+    ['held', [short, held]]
   ];
   for (const [text, numbers] of cases) {
     await browser.visit(`${home}/certificates?text=${encodeURIComponent(text)}`);
     await seeListed(numbers);
   }
-  await browser.see('2 certificates · In transit · 1,600.00 ct · US$128,000.00');
-  assert.match(await savedCsv(), /\r\nIN-0072631,shipped,IN,AE,.*,"'=Échantillon Gems, FZE"\r\n/);
+  await browser.see('2 certificates · Held · 1,600.00 ct · US$128,000.00');
+  assert.match(await savedCsv(), /\r\nIN-0072631,held,IN,AE,.*,"'=Échantillon Gems, FZE"\r\n/);
   await browser.run('localStorage.setItem("kimberlite-language", "ru")');
   await browser.visit(`${home}/certificates?text=${encodeURIComponent('ботсв')}`);
   await seeListed(arrivals);
@@ -196,7 +199,7 @@ test('the list keeps its filters in the URL, and explains an empty result', asyn
   await browser.visit(`${home}/table/search?text=pkt`);
   await seeListed([short, atPort, held, late]);
   await browser.choose('state', 'held');
-  await seeListed([held]);
+  await seeListed([short, held]);
   assert.equal(await browser.run('return location.pathname + location.search'), '/certificates?text=pkt&state=held');
   await search('Atlantis');
   await browser.see('No certificates match “Atlantis”. Check the spelling or clear the filters.');
