@@ -188,14 +188,13 @@ test('shipments and arrivals are signed in batches, and a reason goes only where
   for (const number of others.slice(0, 2)) await weigh(number, '1500');
   await browser.press('All seals are intact');
   await browser.press('Continue');
-  await browser.see(`${others[1]} cannot be signed`);
-  await browser.press('Enter a reason');
+  assert.deepEqual(await texts('.error-summary li'), ['Fill in “Reason for confirming now”.']);
+  await browser.see('The importing company has not confirmed delivery');
   await browser.type('[name=cause]', 'The importer was present.');
   await browser.press('Continue');
   await browser.find('.review');
-  assert.deepEqual(
-      await texts('.warned'),
-      [`${others[1]}: This import will be recorded as an exception, with your reason: “The importer was present.”`]);
+  assert.deepEqual(await texts('.warned'), []);
+  assert.deepEqual(await texts('.routine'), [`Your reason is recorded for ${others[1]}: “The importer was present.”`]);
   await browser.press('Sign 2 receipts');
   await browser.see('The import of 2 shipments is confirmed.');
   assert.deepEqual(others.map((number) => record(number).state), ['confirmed', 'confirmed', 'issued']);
@@ -259,14 +258,14 @@ test('an office stores notes and photographs, and sees its signers’ names', as
     return canvas.toDataURL();`);
   writeFileSync(photograph, picture.split(',')[1], 'base64');
   await browser.visit(`http://${nodes.BW}/certificate/BW-0009120`);
-  await browser.click('.notes ~ div button');
+  await browser.press('Add an internal note');
   await browser.type('.notes ~ div textarea', 'The invoice <b>is</b> in folder 7');
   await browser.chooseFile('#note-picture', photograph);
   await browser.press('Save note');
   await browser.see('The invoice <b>is</b> in folder 7');
   await browser.find('.notes canvas');
   await browser.click('.log a');
-  await browser.press('Add a note');
+  await browser.press('Add an internal note');
   await browser.type('textarea', 'Naledi Tau');
   await browser.press('Save note');
   await browser.find('.notes li');
@@ -278,7 +277,7 @@ test('an office stores notes and photographs, and sees its signers’ names', as
   await browser.signIn(nodes.BW, keyFile('AE', 'body-AE-AUTHORITY'));
   await browser.visit(`http://${nodes.BW}/certificate/BW-0009120`);
   await browser.see('History');
-  assert.doesNotMatch(await browser.text(), /Add a note|Naledi/);
+  assert.doesNotMatch(await browser.run('return document.body.textContent'), /Add an internal note|Naledi/);
 });
 
 test('a colleague finds a draft in the work queue and signs it', async () => {

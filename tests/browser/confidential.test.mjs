@@ -99,7 +99,7 @@ test('the page refuses an encrypted value that differs from the typed one', asyn
 });
 
 test('an office reviews the price in plaintext, and signs it encrypted', async () => {
-  assert.match(await preview(), /20,524\.27[^]*The value is encrypted/);
+  assert.match(await preview(), /US\$20,524\.27/);
   await sign();
   assert.match(await see('Signatures verified'), /US\$20,524\.27/);
   const {record} = await (await fetch(`http://${network.nodes.BW}/v1/record/certificate/${number}`)).json();
@@ -221,8 +221,12 @@ test('the local console encrypts a price itself, so the page needs no warning', 
     await browser.choose('desk-key', key);
     await browser.visit(`${localConsole.origin}/import/AO-0000124`);
     await fillRecord(browser, {carats: '10', usd: '950.50', exporter_name: undefined});
-    assert.match(await preview(), /950\.50[^]*The value is encrypted/);
+    assert.match(await preview(), /US\$950\.50/);
     await sign();
+    await network.catchUp();
+    const {record} = await (await fetch(`http://${network.nodes.BW}/v1/record/certificate/AO-0000124-EC`)).json();
+    assert.equal(Number(record.usd ?? 0), 0);
+    assert.ok(record.declared_value);
     await browser.visit(`${localConsole.origin}/certificate/AO-0000124-EC`);
     await see('US$950.50');
   } finally {

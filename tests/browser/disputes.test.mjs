@@ -68,9 +68,10 @@ test('the office sees the report, and is warned before it confirms', async () =>
   await browser.see('The importing trader reports 1,400.00 ct, but 1,500.00 ct were declared.');
   assert.match(
       await textOf('.compare tbody'),
-      /1,500\.00\s+1,400\.00\s+100\.00 less\s+Not reported[^]*S-71\s+Sealed\s+Did not confirm intact seals/);
+      /1,500\.00\s+1,400\.00\s+100\.00 less\s+Not reported[^]*Seals\s+S-71\s+Did not confirm intact seals/);
   await browser.act('receipt.confirm');
-  await browser.find('[name=late_cause]');
+  await browser.click('.step details.folded summary');
+  await browser.find('details[open] [name=late_cause]');
   assert.equal(await browser.run('return document.querySelector("[name=weight_centicarats]").value'), '');
   await browser.type('[name=weight_centicarats]', '1500');
   await browser.type('[name=parcels]', '2');
@@ -80,7 +81,7 @@ test('the office sees the report, and is warned before it confirms', async () =>
   assert.match(await textOf('.review .concerns'), /did not confirm intact seals/);
   assert.match(await textOf('.review .concerns'), /reports 1,400\.00 carats, but you are confirming/);
   await browser.click('.review button.primary');
-  await browser.find('.concern.note[data-concern=importer_declared]');
+  await browser.find('.log .note[data-concern=importer_declared]');
   assert.match(await textOf('.compare tbody'), /1,500\.00\s+1,400\.00\s+100\.00 less\s+1,500\.00/);
 });
 
@@ -104,8 +105,9 @@ test('the trader disputes the receipt, and the office closes the dispute', async
   await browser.act('receipt.close_dispute');
   await browser.type('[name=cause]', 'Weighed twice at the counter');
   await sign();
-  await browser.see('The dispute is closed');
-  assert.match(await textOf('#dispute'), /100 carats are missing[^]*BW-AUTHORITY[^]*Weighed twice at the counter/);
+  await browser.see('Dispute closed');
+  assert.match(await textOf('.log > li'), /^Dispute closed[^]*Weighed twice at the counter[^]*BW-AUTHORITY/);
+  assert.match(await textOf('.log > li:nth-child(2)'), /^Receipt disputed[^]*100 carats are missing/);
   assert.ok(!(await duties()).includes('dispute'));
 });
 

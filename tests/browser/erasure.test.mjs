@@ -73,7 +73,7 @@ test('an erased company is in none of the node’s files', async () => {
   await browser.signIn(node, keyFile('BW', 'body-BW-AUTHORITY'));
   ({trader} = await invite(browser, node, company, person));
   await browser.visit(`http://${node}/certificate/BW-0000001`);
-  await browser.press('Add a note');
+  await browser.press('Add an internal note');
   await browser.type('.notes ~ div textarea', `Collected at ${company.address} by ${person.person_name}`);
   await browser.press('Save note');
   await browser.find('.notes li');

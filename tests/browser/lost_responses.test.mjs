@@ -9,6 +9,7 @@ import {after, afterEach, before, test} from 'node:test';
 import {fillInspection} from './support/application.mjs';
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
+import {seeErrorDetail} from './support/error_detail.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {LocalConsole, selectKey} from './support/local_console.mjs';
 import {startNetwork} from './support/network.mjs';
@@ -334,7 +335,7 @@ test('an approval is sent again only after the office has reserved its number ag
   proxy.intercept = (_, body, __, response) =>
       body.includes('"reserve"') && (response.writeHead(400).end(refusal), true);
   await browser.click('.review button.primary');
-  await browser.see('the application has changed');
+  await seeErrorDetail(browser, 'the application has changed');
   await browser.reload();
   await browser.press('Send again');
   await browser.see('the application has changed');
@@ -380,9 +381,10 @@ test('the rows of a register are sent again after a reload', async () => {
 test('a register warns of rows that repeat a certificate, or a row that is far above', async () => {
   const others = Array.from({length: 250}, (_, at) => registerRow(2001 + at, 30 + at / 100));
   await upload([registerRow(2000, 23), ...others, registerRow(3000, 23), registerRow(3001, 21)]);
-  assert.match(
-      await browser.text(),
-      /these 2 warnings[^]*IN-0003000.*The earlier row for IN-0002000[^]*IN-0003001.*Certificate IN-0001001 has the same/);
+  const warnings = await browser.run(() => [...document.querySelectorAll('.warned')].map((one) => one.innerText));
+  assert.equal(warnings.length, 2);
+  assert.match(warnings[0], /IN-0003000.*The earlier row for IN-0002000/);
+  assert.match(warnings[1], /IN-0003001.*Certificate IN-0001001 has the same/);
 });
 
 test('a register is reviewed again if one of its rows has become a repeat', async () => {

@@ -6,6 +6,7 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
+import {seeErrorDetail} from './support/error_detail.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {startNetwork} from './support/network.mjs';
 import {keyFile, kimberlite, rowsAt} from './support/office.mjs';
@@ -57,11 +58,12 @@ test('an officer in Gaborone issues a certificate and ships the goods', async ()
   await browser.press('Continue');
   // The origin is wrong, and the dry run reports that at its field before anything is signed.
   await browser.find('[name=origin][aria-invalid]');
-  await browser.see('the origin must be a territory of BW');
+  await browser.see('Correct the country of origin.');
+  await seeErrorDetail(browser, 'the origin must be a territory of BW');
   await fill({origin: 'BW'});
   await sign('1,250.50 ct');
-  await browser.see('ship the goods');
-  assert.match(await browser.text(), /1,250\.50 ct of rough diamonds: Botswana → India/);
+  await browser.see('seal and release the goods');
+  assert.match(await browser.text(), /1,250\.50 ct: Botswana → India/);
 
   await browser.press('Seal and release');
   await fill({seals: 'S-1, <img src=x onerror=alert(1)>'});
@@ -78,7 +80,7 @@ test('a misplaced decimal point causes a warning before signing', async () => {
   await browser.click('[name=importer]');
 });
 
-test('a certificate needs both companies, and a consignee that is not enrolled causes a warning', async () => {
+test('a certificate needs both companies, and a consignee that is not enrolled causes a note', async () => {
   const textOf = (selector) => browser.run('return document.querySelector(arguments[0]).innerText', selector);
   await openNewCertificate();
   await browser.press('Start again');
@@ -89,9 +91,9 @@ test('a certificate needs both companies, and a consignee that is not enrolled c
   await browser.type('[name=exporter_trader]', traders.exporter_trader);
   await browser.type('[name=consignee_name]', 'Example Polishing Pvt Ltd');
   await browser.press('Continue');
-  await browser.find('.review .concerns');
-  assert.match(await textOf('.review .concerns'), /that company cannot see the shipment/);
-  assert.doesNotMatch(await textOf('.review .concerns'), /does not identify|names no exporter/);
+  await browser.find('.review .routine');
+  assert.match(await textOf('.review .routine'), /has no trader ID here, so it cannot see the shipment/);
+  assert.doesNotMatch(await textOf('.review'), /does not identify|names no exporter/);
   await browser.press('Back');
 });
 

@@ -102,7 +102,8 @@ test('two deliveries add up to the declared value', async () => {
   await officer.signIn('BW');
   await start(short, 'receipt.confirm', {weight_centicarats: '600'});
   await browser.see('Enter the value of the goods that arrived');
-  await officer.review({value_cents: '5000', cause: 'a parcel is missing'});
+  await officer.fill({value_cents: '5000'});
+  await browser.press('Continue');
   await sign();
   await start(short, 'receipt.supplement', {weight_centicarats: '300', id: 'REST'});
   await browser.see('3,000.00');

@@ -106,7 +106,9 @@ test('a wrong value on a re-export waits for the importer, who can refuse or sig
   await officer.sign('Refused');
   assert.match(await officer.open(`certificate/${number}`), /A correction was refused[^]*the invoice says 9,000/);
   send('IN', {action: 'correct.certificate', number, usd: '9000.00', cause: 'as invoiced'});
-  assert.match(await officer.open(`certificate/${number}`), /waiting for signatures[^]*Review and sign/);
+  assert.match(
+      await officer.open(`certificate/${number}`),
+      /Correction pending[^]*Nothing changes until these signatures are added[^]*Review and sign/);
   await officer.countersign(`${number}-C2`);
   assert.equal((await certificate(number)).value_cents, 900_000);
   await officer.signIn('IN');

@@ -51,6 +51,7 @@ test('a fixed name changes only with a reason, and the history shows the change'
   await open(`certificate/${replacement}`);
   for (const [side, earlier, name] of [
            ['exporter', 'Sampel Exports', 'Sample Exports'], ['importer', 'Sample Buyer', '<b>Another Buyer']]) {
+    await browser.press('Correct a mistake');
     await browser.press(`Edit the ${side}`);
     await browser.enter('[name=party_name]', name);
     await browser.see('Enter the reason for the change');

@@ -150,7 +150,7 @@ test('a re-export, a copy and a colleague’s draft each restore their own input
 });
 
 test('notes, companies and a consignee are restored, and deleted once the node has them', async () => {
-  const notes = (number) => [`certificate/${number}`, 'Add a note'];
+  const notes = (number) => [`certificate/${number}`, 'Add an internal note'];
   await assertRestored(notes(second), {note: 'Invoice in folder 7'}, notes(third));
   await browser.press('Save note');
   await assertRestored(['paper/IN-0000001', 'Edit the importer'], {party_name: 'Gems', party_address: 'Quay\n1'});
