@@ -54,12 +54,12 @@ function shownIn(selector, number) {
 }
 
 /// Asserts that exactly the case's concerns are shown, in the console's own words.
-function assertShown({code, level, also = [], number}, {concerns, text}, shownLevel = level) {
+function assertShown({code, level, also = [], number}, {concerns, text}, {shownLevel = level, hasTitle = true} = {}) {
   assert.deepEqual(concerns.map((one) => one.split(' ')[1]).sort(), [...code ? [code] : [], ...also].sort(), number);
   assert.doesNotMatch(text, /Not checked|[{}]|[Uu]ndefined|NaN/, number);
   if (!code) return;
   assert.ok(concerns.includes(`${shownLevel} ${code}`), `${number}: ${concerns}`);
-  assert.ok(text.includes(texts[`concern_title_${code}`]), `${number}: ${text}`);
+  if (hasTitle) assert.ok(text.includes(texts[`concern_title_${code}`]), `${number}: ${text}`);
 }
 
 const notCertificates = {
@@ -123,7 +123,7 @@ test('a duplicate is in the history, and holding the goods is the page’s main 
   assert.match((await shownIn('.log')).text, /^Duplicate reported\s+Presented in Mumbai[^]*India/);
   assert.deepEqual(
       await browser.run('return [...document.querySelectorAll("main .primary")].map((one) => one.innerText)'),
-      ['Hold these goods']);
+      ['Hold the goods']);
 });
 
 test('a printed certificate or receipt names the open stops and checks that are on the ledger', async () => {
@@ -181,6 +181,8 @@ async function assertBatch(some) {
 
 test('the form and the review of a batch of receipts', async () => {
   const some = casesExcept(notArriving);
+  // Under this policy, the form asks for one reason for the whole batch.
+  office.send('EC', {action: 'participant.receipts', policy: 'importer_then_authority'});
   await open(`/several/receipt.confirm?numbers=${some.map(({number}) => number)}`, '.several');
   for (const one of some) assertShown(one, await shownIn('.several tbody tr', one.number));
   await browser.run(
@@ -195,20 +197,28 @@ test('the form and the review of a batch of receipts', async () => {
   assert.equal(await count(`[name="${seals}"]:checked`), 0);
   await browser.choose(seals, 'yes');
   // A reason for the whole batch is no decision about a certificate that was presented twice.
-  await browser.click('.several summary');
   await browser.type('[name=cause]', 'The importer was present');
   await browser.press('Continue');
   await assertBatch(some);
+  office.send('EC', {action: 'participant.receipts', policy: 'authority_only'});
 });
 
 /// The cases whose certificate's page has been checked. Most reviews start on that page, which is costly to draw.
 const checkedPages = new Set();
 
-/// Opens the page of a case's certificate, and asserts that it shows the concerns.
+/// Opens the page of a case's certificate, and asserts that its one box has the stops and checks, and its history
+/// the notes.
 async function openCertificate(one) {
   await open(`/certificate/${one.number}`, '.stages, .problem');
   const page = await shownIn('main');
-  assertShown(one, page);
+  const isNote = (concern) => concern.startsWith('note');
+  const urgent = page.concerns.filter((concern) => !isNote(concern));
+  assert.equal(await count('.problem'), Math.min(urgent.length, 1), one.number);
+  if (urgent.length > 0) assert.deepEqual((await shownIn('.problem')).concerns, urgent, one.number);
+  assert.deepEqual((await shownIn('.log')).concerns, page.concerns.filter(isNote), one.number);
+  // A note stands under the title of its event, in place of its own.
+  if (one.level === 'note') assert.notEqual((await shownIn(`[data-concern=${one.code}]`)).text, '', one.number);
+  assertShown(one, page, {hasTitle: one.level !== 'note'});
   if (one.level === 'stop') assert.doesNotMatch(page.text, /exporting country has confirmed/, one.number);
   checkedPages.add(one);
 }
@@ -296,7 +306,8 @@ test('the decision on an application to re-export', async () => {
     ]));
     await open(`/application/${id}`, 'main .card');
     const page = await shownIn('main');
-    assertShown({...one, also: []}, page, ['contested', 'stock_embargoed'].includes(one.code) ? 'stop' : 'check');
+    const shownLevel = ['contested', 'stock_embargoed'].includes(one.code) ? 'stop' : 'check';
+    assertShown({...one, also: []}, page, {shownLevel});
     assert.equal(await count('main > .alert.done'), one.code ? 0 : 1, `${one.number}: ${page.text}`);
   }
 });

@@ -12,7 +12,7 @@ globalThis.localStorage ??= {
 globalThis.navigator ??= {
   languages: ['en']
 };
-const {exportDate, importDate, Ledger, remainingOf, toleranceOf} = await importConsole(['api/ledger', 'records/facts']);
+const {exportDate, importDate, Ledger, remainingOf, Tolerance} = await importConsole(['api/ledger', 'records/facts']);
 const {nodes: {EC: node}} = await startNetwork({
   template: 'tests/data/concerns/network.toml',
   change: (toml) => toml.replace('"members"', '"public"'),
@@ -56,10 +56,12 @@ test('re-exports and write-offs reduce the remaining carats', async () => {
 test('the node accepts exactly the excess that the console names as the limit', async () => {
   const ledger = new Ledger(JSON.parse((await request(node, '/v1/status')).body));
   const parameters = await rowOf('parameters_now');
+  const tolerance = await Tolerance.load(Object.assign(ledger, {query: async () => [parameters]}));
   for (const [number, declared] of [['BW-0000003', 20], ['BW-0000004', 100_000]]) {
     issue(number, 'EC', goods(declared));
     send('BW', {action: 'cert.ship', number});
-    const limit = declared + declared * toleranceOf(ledger, parameters, declared) / 10_000;
+    const limit = declared + declared * tolerance.shareOf(declared) / 10_000;
+    assert.deepEqual([tolerance.differs(limit, declared), tolerance.differs(limit + 1, declared)], [false, true]);
     const confirm = (weight) => send('EC', {action: 'receipt.confirm', number, carats: ct(weight)});
     assert.throws(() => confirm(limit + 1), /EXCESS_OVER_TOLERANCE/);
     confirm(limit);

@@ -29,7 +29,7 @@ function signer({participants, officers, companies, certificate}: Contents, step
   return [
     territoryName(String(by), participants),
     holder && holder !== by ? [' · ', h('bdi', {}, side ? nameThen || companies.of(certificate, side) : holder)] : null,
-    officer && !side ? [' · ', link(`/record/key/${key}`, officer)] : null
+    officer && !side ? [' · ', h('bdi', {}, link(`/record/key/${key}`, officer))] : null
   ];
 }
 

@@ -59,20 +59,25 @@ function deadline(duty: Row<'today'>|undefined): Child {
   ];
 }
 
-function stepLine({key}: Ledger, {duties, participants}: Contents, {participant, duty, event, page}: Step): Child {
-  const isOwn = participant === key?.party && key.kind !== 'trader';
+const isOwnStep = ({key}: Ledger, {participant}: Step) => participant === key?.party && key.kind !== 'trader';
+
+function stepLine(ledger: Ledger, {duties, participants}: Contents, step: Step): Child {
+  const {participant, duty, event, page} = step;
+  const isOwn = isOwnStep(ledger, step);
   const what = dutyInstruction(duty);
   const text = isOwn ? translate('next_own', {what}) :
                        translate('next_other', {who: participants.get(participant) ?? participant, what});
   return h(
-      'p', {class: 'next'}, h('b', {}, text),
+      'p', {class: 'next'}, isOwn ? h('b', {}, text) : text,
       event === 'cert.close_incident' && page ? [' ', link(page, translate('incident_view'))] : null,
       isOwn ? deadline(duties.find((row) => row['event'] === event && row['due'])) : null);
 }
 
 /// Renders the footer of the progress card or of the problem box.
 export function stepsFooter(ledger: Ledger, contents: Contents, buttons: Child): HTMLElement {
-  const lines = dueSteps(contents).filter(({duty}) => duty).map((step) => stepLine(ledger, contents, step));
+  const steps = dueSteps(contents).filter(({duty}) => duty);
+  const ownFirst = [true, false].flatMap((isOwn) => steps.filter((step) => isOwnStep(ledger, step) === isOwn));
+  const lines = ownFirst.map((step) => stepLine(ledger, contents, step));
   return h(
       'footer', {class: 'row'}, h('div', {class: 'grow'}, lines), h('div', {class: 'row end acts noprint'}, buttons));
 }

@@ -36,7 +36,7 @@ function withNames(context: FormContext, values: Fields): Fields {
   const isOneCountry = Number(participants.find(({code}) => code === party)?.['member_states'] ?? 1) <= 1;
   const isProduction = values['basis'] === 'production';
   const [origin = isOneCountry ? party : '', ...further] =
-      isProduction ? textsOf([values['origin'] ?? '', ...textsOf(values['origins'])]) : [];
+      new Set(isProduction ? textsOf([values['origin'] ?? '', ...textsOf(values['origins'])]) : []);
   const originText = (code: string) => countryText(context, 'origin', code);
   return {
     ...values,

@@ -11,6 +11,7 @@ import {remarksCard} from '../certificate/disagreements';
 import {documentsCard} from '../certificate/documents';
 import {historyCard} from '../certificate/history';
 import {measurementsCard} from '../certificate/measurements';
+import {openConcerns} from '../certificate/next_steps';
 import {originalsCard} from '../certificate/originals_card';
 import {originsCard} from '../certificate/origins';
 import {problemBox} from '../certificate/problem_box';
@@ -31,12 +32,14 @@ import {redraw} from '../ui/router';
 import {alertBox} from '../ui/status';
 import {carats, translate} from '../words/words';
 
-function heading({certificate, participants}: Contents, verification: HTMLElement): Child {
+function heading(contents: Contents, verification: HTMLElement): Child {
+  const {certificate, participants} = contents;
+  const status = stateTag(certificate['state'], {hasProblem: openConcerns(contents).length > 0});
   const name = (side: Side) => territoryName(String(certificate[side]), participants);
   const lead = translate(
       'certificate_lead',
       {weight: carats(certificate['weight_centicarats']), exporter: name('exporter'), importer: name('importer')});
-  return pageHead(String(certificate['number']), {lead, status: stateTag(certificate['state']), actions: verification});
+  return pageHead(String(certificate['number']), {lead, status, actions: verification});
 }
 
 /// Renders the problem box, or else the progress card and whatever kept the node from a full assessment.

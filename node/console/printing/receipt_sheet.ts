@@ -85,10 +85,12 @@ export function receiptSheet(sheet: Sheet): HTMLElement {
       headOf(
           sheet, field('field_receipt_date', unbroken(importDate(certificate) ?? '')),
           sheet.lastDelivery ? field('receipt_last_delivery', unbroken(dayOnly(sheet.lastDelivery))) : null,
-          field('parcels', wholeNumber(certificate['received_parcels']), ' / ', wholeNumber(certificate['parcels'])),
+          field(
+              'list_parcels', wholeNumber(certificate['received_parcels']), ' / ', wholeNumber(certificate['parcels'])),
           unchecked ? null :
                       field(
-                          'paper_confirmed_by', authority.name ? h('bdi', {class: 'company'}, authority.name) : null,
+                          'paper_confirmed_by',
+                          authority.name ? h('span', {class: 'company'}, h('bdi', {}, authority.name)) : null,
                           who(certificate['importer']), ' · ', unbroken(String(office ?? '')))),
       concernsOnPaper(sheet, bilingual), h('dl', {}, party(sheet, 'importer'), party(sheet, 'exporter')),
       goodsTable(sheet, [received, declared(translateBilingual('receipt_declared'), certificate)]),

@@ -19,9 +19,10 @@ const stateTones: Record<string, Tone> = {
   closed_by_review: 'waiting',
 };
 
-/// Renders a certificate's state as a status tag.
-export function stateTag(state: string|number|undefined): HTMLElement {
-  return tag(stateTones[String(state)] ?? 'blocked', translateName(String(state)));
+/// Renders a certificate's state as a status tag. It is never green if `hasProblem`.
+export function stateTag(state: string|number|undefined, {hasProblem = false} = {}): HTMLElement {
+  const tone = stateTones[String(state)] ?? 'blocked';
+  return tag(hasProblem && tone === 'done' ? 'waiting' : tone, translateName(String(state)));
 }
 
 export function certificateLink(number: string|number|undefined): HTMLElement {

@@ -11,7 +11,7 @@ export function issueCertificates() {
 }
 
 export const ofAnybody = [
-  '', 'figures', 'participants', 'participant/IN', 'measures', 'signin', 'receipt', 'enrol', `#${number}`,
+  '', 'figures', 'participants', 'participant/IN', 'measures', 'more', 'signin', 'receipt', 'enrol', `#${number}`,
   'record/participant/IN'
 ];
 export const ofOffices = [

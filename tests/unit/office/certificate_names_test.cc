@@ -1,14 +1,21 @@
 // Tests that the names on a certificate are fixed at issue, pass to a replacement, and change only with a trace.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <string>
+#include <vector>
 
 #include "node/office/parties/name_changes.h"
+#include "proto/text/message_json.h"
 #include "tests/unit/office/office_fixture.h"
 #include "tests/unit/rules_5/correction_events.h"
 
 namespace kimberlite::office {
 namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::Not;
 
 class CertificateNames : public OfficeFixture {
  protected:
@@ -36,6 +43,17 @@ class CertificateNames : public OfficeFixture {
   }
   json::array changes(const std::string& number, const User& user = kOfficer) {
     return accepted(get(user, "foreign-parties?numbers=" + number)).at("changes").at(number).as_array();
+  }
+  /// Returns the name under which the office knows the trader of each entry, or "" if it does not differ.
+  std::vector<std::string> other_names(const json::array& entries) {
+    const json::object response = accepted(post(kOfficer, kForeign, {{"compare", entries}}));
+    std::vector<std::string> found;
+    for (const json::value& result : response.at("comparisons").as_array())
+      found.push_back(text_at(result.as_object(), "name"));
+    return found;
+  }
+  static json::object consignee(const char* name, const char* trader = "EC-TRADER-01", const char* importer = "EC") {
+    return {{"number", kNext}, {"importer", importer}, {"importer_trader", trader}, {"name", name}};
   }
   void replace_lost(const std::string& lost) {
     test::accept(world_, test::office_key("BW"), test::replace(world_, kNext, lost, "EC"));
@@ -74,6 +92,32 @@ TEST_F(CertificateNames, AReplacementInheritsBothNamesAndThenChangesOnItsOwn) {
   EXPECT_EQ(save(kForeign, kNext, ""), "ok");
   EXPECT_EQ(names(kNext), "Seller to ?");
   EXPECT_EQ(names(lost), "Other to Other");
+}
+
+TEST_F(CertificateNames, AConsigneeIsComparedWithTheNameThatItsTraderHadLast) {
+  const std::string number = named_certificate(v1::CERTIFICATE_STATE_SHIPPED);
+  EXPECT_THAT(other_names({consignee("Rival"), consignee("BÚYER."), consignee(""), consignee("Rival", ""),
+                           consignee("Rival", "EC-TRADER-01", "IN")}),
+              ElementsAre("Buyer", "", "", "", ""));
+  EXPECT_THAT(other_names({consignee("First", "EC-TRADER-02"), consignee("Second", "EC-TRADER-02")}),
+              ElementsAre("", "First"));
+  EXPECT_THAT(other_names(json::array(1, changed(consignee("Rival"), {{"number", number}}))), ElementsAre(""))
+      << "a correction replaces the name on its own certificate";
+  test::accept(world_, test::office_key("BW"), test::production(world_, "BW-0000800", "EC"));
+  EXPECT_EQ(save(kForeign, "BW-0000800", "Renamed"), "ok");
+  EXPECT_THAT(other_names({consignee("Buyer"), consignee("Renamed")}), ElementsAre("Renamed", ""));
+  test::accept(world_, test::office_key("BW"), test::void_certificate("BW-0000800"));
+  EXPECT_THAT(other_names({consignee("Buyer"), consignee("Renamed")}), ElementsAre("", "Buyer"));
+}
+
+TEST_F(CertificateNames, AComparisonTellsATraderNothingAboutOtherTradersBuyers) {
+  named_certificate(v1::CERTIFICATE_STATE_SHIPPED);
+  const json::object request{{"compare", json::array(1, consignee("Rival"))}};
+  for (const User& user : {kOtherTrader, kAdministrator, kAnonymous}) {
+    const auto response = post(user, kForeign, request);
+    EXPECT_THAT(response ? json::serialize(*response) : response.error().to_string(), Not(HasSubstr("Buyer")));
+  }
+  EXPECT_THAT(json::serialize(accepted(post(kOfficer, kForeign, request))), HasSubstr("Buyer"));
 }
 
 TEST_F(CertificateNames, AChangeNeedsAReasonAndIsTracedOnce) {

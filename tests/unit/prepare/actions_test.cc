@@ -116,6 +116,46 @@ TEST(Actions, DependOnTheSigningKey) {
   EXPECT_THAT(names(offered(world, office_key("IN"), record)), Not(Contains("cert.lost")));
 }
 
+TEST(Actions, AskForTheReasonOfAReceiptOnlyIfTheRulesNeedOne) {
+  World world(small_genesis(newest_supported_rules_version()));
+  const auto missing = [&] {
+    for (const guidance::Action& action : offered(world, office_key("EC"), std::string("certificate/") + kNumber))
+      if (action.event->name == "receipt.confirm") return action.missing;
+    return std::vector<std::string>{"not offered"};
+  };
+  accept(world, office_key("BW"), production(world, kNumber, "EC"), ship(kNumber));
+  EXPECT_THAT(missing(), ElementsAre("cause"));
+  accept(world, trader("EC"), acknowledge(kNumber));
+  EXPECT_THAT(missing(), testing::IsEmpty());
+}
+
+/// Returns the steps that are due for kNumber, such as "EC cert.arrive".
+std::vector<std::string> due_steps(const World& world) {
+  std::vector<std::string> steps;
+  for (const guidance::DueStep& step : guidance::next_steps(world.state().certificate(kNumber)))
+    steps.push_back(step.party + " " + std::string(step.event->name));
+  return steps;
+}
+
+TEST(NextSteps, IncludeAFurtherDeliveryOnlyIfAParcelIsMissing) {
+  for (const int parcels : {1, 2}) {
+    World world(small_genesis(newest_supported_rules_version()));
+    accept(world, office_key("BW"), production(world, kNumber, "EC"), ship(kNumber));
+    accept(world, office_key("EC"), with(confirm(kNumber, "EC", kWeight / 2), {{"parcels", parcels}, {"cause", "x"}}));
+    EXPECT_EQ(std::ranges::count(due_steps(world), "EC receipt.supplement"), parcels == 1 ? 1 : 0);
+  }
+}
+
+TEST(NextSteps, IncludeAnOpenDispute) {
+  World world(small_genesis(newest_supported_rules_version()));
+  accept(world, office_key("BW"), production(world, kNumber, "EC"), ship(kNumber));
+  accept(world, office_key("EC"), with(confirm(kNumber, "EC"), {{"cause", "in customs"}}));
+  accept(world, trader("EC"), with(R"({"action":"receipt.dispute","cause":"too light"})", {{"number", kNumber}}));
+  EXPECT_THAT(due_steps(world), ElementsAre("EC receipt.close_dispute"));
+  accept(world, office_key("EC"), with(R"({"action":"receipt.close_dispute","cause":"right"})", {{"number", kNumber}}));
+  EXPECT_THAT(due_steps(world), testing::IsEmpty());
+}
+
 TEST(Actions, PrefillDeclaredValuesAndListMissingFields) {
   World world(small_genesis(newest_supported_rules_version()));
   const std::string record = "certificate/" + certificate_in(world, v1::CERTIFICATE_STATE_ARRIVED);

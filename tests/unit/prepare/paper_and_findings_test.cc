@@ -156,6 +156,8 @@ TEST_P(PaperAndFindings, HeldGoodsAreMeasuredOnce) {
               testing::IsSupersetOf({"weight_measured", "parcels_counted"}));
   EXPECT_THAT(warned(with(ledger::confirm_alone(kNumber, "EC", 900'000), {{"parcels", 9}})),
               testing::Each(testing::Not(testing::AnyOf("weight_measured", "parcels_counted"))));
+  EXPECT_THAT(warned(ledger::confirm_alone(kNumber, "EC", 900'001)),
+              testing::Not(testing::Contains("weight_measured")));
   accept(world_, office_key("EC"), ledger::confirm_alone(kNumber, "EC"));
   EXPECT_THAT(concern_codes(), ElementsAre("office_seals", "office_parcels", "office_weight"));
 }

@@ -582,6 +582,19 @@ TEST(RootKeys, ListSignedEventsForThirtyDays) {
   EXPECT_EQ(uses(), Lines{"BW recommendation.make"});
 }
 
+TEST(Duties, AwaitOnlyAMissingParcelAndOnlyForAWhile) {
+  for (const int parcels : {1, 2}) {
+    LedgerWithTables played(genesis(kNewestRulesVersion));
+    const auto awaited = [&] { return played.rows("SELECT participant FROM today WHERE duty_id = 'rest_to_come'"); };
+    const v1::Event receipt = with(ledger::confirm_alone(kNumber, "EC", kWeight / 2), {{"parcels", parcels}});
+    play(played, after(shipped(), {{office_key("EC"), receipt}}));
+    played.advance_days(30);
+    EXPECT_EQ(awaited(), parcels == 1 ? Lines{"EC"} : Lines{});
+    played.advance_days(1);
+    EXPECT_EQ(awaited(), Lines{});
+  }
+}
+
 TEST(Duties, ReadOnlyTheIndexOfCertificates) {
   LedgerWithTables played(genesis());
   std::size_t read = 0;
