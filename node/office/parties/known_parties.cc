@@ -1,6 +1,7 @@
 #include "node/office/parties/known_parties.h"
 
 #include <boost/json.hpp>
+#include <limits>
 #include <utility>
 #include <vector>
 
@@ -9,6 +10,8 @@
 
 namespace kimberlite::office {
 namespace {
+
+constexpr std::int64_t kAnyTime = std::numeric_limits<std::int64_t>::max();
 
 struct ComparedName {
   ForeignTrader trader;
@@ -37,22 +40,23 @@ ForeignTrader foreign_trader_on(const Session& session, const v1::CertificateRec
   return {certificate.exporter(), certificate.exporter_trader()};
 }
 
-Result<std::map<ForeignTrader, KnownParty>> known_parties(const Session& session,
-                                                          const std::set<ForeignTrader>& traders,
-                                                          std::string_view ignored) {
-  std::map<ForeignTrader, KnownParty> found;
-  if (traders.empty()) return found;
-  TRY_ASSIGN(auto newest_first, session.store.rows(known_party_of_row,
-                                                   "SELECT number, name, address FROM foreign_parties WHERE name <> '' "
-                                                   "ORDER BY rowid DESC LIMIT ?",
-                                                   {kSearchedPartiesMax}));
-  for (KnownParty& known : newest_first) {
-    if (found.size() == traders.size()) break;
+Result<std::map<WantedParties::value_type, KnownParty>> known_parties(const Session& session,
+                                                                      const WantedParties& wanted) {
+  std::map<WantedParties::value_type, KnownParty> found;
+  if (wanted.empty()) return found;
+  TRY_ASSIGN(const auto newest_first,
+             session.store.rows(known_party_of_row,
+                                "SELECT number, name, address FROM foreign_parties WHERE name <> '' "
+                                "ORDER BY rowid DESC LIMIT ?",
+                                {kSearchedPartiesMax}));
+  for (const KnownParty& known : newest_first) {
+    if (found.size() == wanted.size()) break;
     const auto certificate = find_certificate(session, known.number);
     if (!certificate || certificate->state() == v1::CERTIFICATE_STATE_VOIDED) continue;
     const ForeignTrader trader = foreign_trader_on(session, *certificate);
-    if (traders.contains(trader) && known.number != ignored && is_own_certificate(session, known.number))
-      found.try_emplace(trader, std::move(known));
+    auto later = wanted.lower_bound({trader, certificate->issued_ms()});
+    if (later == wanted.end() || later->first != trader || !is_own_certificate(session, known.number)) continue;
+    for (; later != wanted.end() && later->first == trader; ++later) found.try_emplace(*later, known);
   }
   return found;
 }
@@ -60,19 +64,18 @@ Result<std::map<ForeignTrader, KnownParty>> known_parties(const Session& session
 Result<boost::json::object> compare_consignees(const Session& session, const RequestFields& fields) {
   TRY_ASSIGN(const auto entries, fields.objects("compare", kComparedNamesMax));
   std::vector<ComparedName> names;
-  std::set<ForeignTrader> traders;
+  WantedParties traders;
   for (const RequestFields& entry : entries) {
     TRY_ASSIGN(const ComparedName compared, compared_name_in(entry));
-    if (!compared.trader.trader.empty() && !compared.name.empty()) traders.insert(compared.trader);
+    if (!compared.trader.trader.empty() && !compared.name.empty()) traders.emplace(compared.trader, kAnyTime);
     names.push_back(compared);
   }
-  // A correction, which comes alone, replaces the name on its own certificate.
-  TRY_ASSIGN(auto known, known_parties(session, traders, names.size() == 1 ? names.front().number : ""));
+  TRY_ASSIGN(auto known, known_parties(session, traders));
   boost::json::array comparisons;
   for (const auto& [trader, number, name] : names) {
     boost::json::object& result = comparisons.emplace_back(boost::json::object()).get_object();
     if (trader.trader.empty() || name.empty()) continue;
-    const KnownParty& earlier = known.try_emplace(trader, KnownParty{number, {name, ""}}).first->second;
+    const KnownParty& earlier = known.try_emplace({trader, kAnyTime}, KnownParty{number, {name, ""}}).first->second;
     if (search_key(earlier.party.name) != search_key(name))
       result = {{"number", earlier.number}, {"name", earlier.party.name}};
   }

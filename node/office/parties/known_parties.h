@@ -9,7 +9,7 @@
 #include <map>
 #include <set>
 #include <string>
-#include <string_view>
+#include <utility>
 
 #include "node/office/records.h"
 #include "node/office/request_fields.h"
@@ -37,11 +37,13 @@ struct KnownParty {
   ForeignParty party;
 };
 
-/// Returns the party that was last stored for each of the traders, if there is one. It ignores certificates that were
-/// voided or that the user may not see, and the certificate `ignored`.
-Result<std::map<ForeignTrader, KnownParty>> known_parties(const Session& session,
-                                                          const std::set<ForeignTrader>& traders,
-                                                          std::string_view ignored = {});
+/// For each trader, the ledger time in milliseconds of the latest certificate that counts.
+using WantedParties = std::set<std::pair<ForeignTrader, std::int64_t>>;
+
+/// Returns the party that was last stored for each of the wanted traders, if there is one. It ignores certificates that
+/// were voided or that the user may not see.
+Result<std::map<WantedParties::value_type, KnownParty>> known_parties(const Session& session,
+                                                                      const WantedParties& wanted);
 
 /// Answers a request that has the list `compare`, whose entries are the consignees of certificates that are about to
 /// be signed. The result of an entry is empty, unless its trader was known under another name, or has another name in

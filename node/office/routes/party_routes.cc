@@ -20,10 +20,12 @@ namespace {
 
 constexpr TextRule kNameChangeReasonRule{200, true};
 
-/// Returns, by number, the exporter that the office knows from other imports with the same exporting trader.
-Result<json::object> known_exporters(const Session& session, const std::map<std::string, ForeignTrader>& unnamed) {
+/// Returns, by number, the exporter that the office knows from earlier imports with the same exporting trader.
+/// A later import does not count, because its name would change a receipt that a bank already has.
+Result<json::object> known_exporters(const Session& session,
+                                     const std::map<std::string, WantedParties::value_type>& unnamed) {
   const auto traders = std::views::values(unnamed);
-  TRY_ASSIGN(const auto known, known_parties(session, std::set<ForeignTrader>(traders.begin(), traders.end())));
+  TRY_ASSIGN(const auto known, known_parties(session, WantedParties(traders.begin(), traders.end())));
   json::object exporters;
   for (const auto& [number, trader] : unnamed)
     if (const auto found = known.find(trader); found != known.end())
@@ -51,7 +53,7 @@ Response get_foreign_parties(Session& session, const RequestFields& fields) {
   json::object parties;
   json::object companies;
   json::object changes;
-  std::map<std::string, ForeignTrader> unnamed_exporters;
+  std::map<std::string, WantedParties::value_type> unnamed_exporters;
   std::set<std::string> receiving_offices;
   for (const std::string& number : numbers) {
     const auto certificate = find_certificate(session, number);
@@ -68,7 +70,7 @@ Response get_foreign_parties(Session& session, const RequestFields& fields) {
     if (!certificate->receiving_body().empty()) receiving_offices.insert(certificate->receiving_body());
     TRY_ASSIGN(const bool is_withdrawn, is_foreign_party_withdrawn(session, *certificate));
     if (is_blank(party) && !is_withdrawn && !certificate->exporter_trader().empty())
-      unnamed_exporters[number] = foreign_trader_on(session, *certificate);
+      unnamed_exporters[number] = {foreign_trader_on(session, *certificate), certificate->issued_ms()};
   }
   TRY_ASSIGN(auto exporters, known_exporters(session, unnamed_exporters));
   TRY_ASSIGN(auto offices, letterheads_of(session, receiving_offices));

@@ -101,13 +101,24 @@ TEST_F(CertificateNames, AConsigneeIsComparedWithTheNameThatItsTraderHadLast) {
               ElementsAre("Buyer", "", "", "", ""));
   EXPECT_THAT(other_names({consignee("First", "EC-TRADER-02"), consignee("Second", "EC-TRADER-02")}),
               ElementsAre("", "First"));
-  EXPECT_THAT(other_names(json::array(1, changed(consignee("Rival"), {{"number", number}}))), ElementsAre(""))
-      << "a correction replaces the name on its own certificate";
+  EXPECT_THAT(other_names(json::array(1, changed(consignee("Rival"), {{"number", number}}))), ElementsAre("Buyer"))
+      << "a correction of the name alone leaves the price with the same trader";
   test::accept(world_, test::office_key("BW"), test::production(world_, "BW-0000800", "EC"));
   EXPECT_EQ(save(kForeign, "BW-0000800", "Renamed"), "ok");
   EXPECT_THAT(other_names({consignee("Buyer"), consignee("Renamed")}), ElementsAre("Renamed", ""));
   test::accept(world_, test::office_key("BW"), test::void_certificate("BW-0000800"));
   EXPECT_THAT(other_names({consignee("Buyer"), consignee("Renamed")}), ElementsAre("", "Buyer"));
+}
+
+TEST_F(CertificateNames, AnImportTakesItsSellersNameOnlyFromAnEarlierCertificate) {
+  for (const char* number : {"ZA-0000001", "ZA-0000002", "ZA-0000003", "ZA-0000004"}) {
+    test::accept(world_, test::office_key("ZA"), test::production(world_, number, "BW"));
+    world_.advance_days(1);
+  }
+  EXPECT_EQ(save(kForeign, "ZA-0000002", "Seller"), "ok");
+  EXPECT_EQ(save(kForeign, "ZA-0000004", "Successor"), "ok");
+  EXPECT_EQ(accepted(get(kOfficer, "foreign-parties?numbers=ZA-0000001,ZA-0000003")).at("known_exporters"),
+            json::parse(R"({"ZA-0000003": {"name": "Seller", "address": ""}})"));
 }
 
 TEST_F(CertificateNames, AComparisonTellsATraderNothingAboutOtherTradersBuyers) {
