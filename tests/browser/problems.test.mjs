@@ -133,6 +133,23 @@ test('an application and a register get the same warning', async () => {
       (await textsOf('.review .warned')).map((text) => otherName.test(text) && text.includes('BW-0000090')), [true]);
 });
 
+test('a change of the name alone is questioned once, in both forms', async () => {
+  await signIn('BW');
+  const forms =
+      [['Edit the importer', 'party_name', 'party_reason'], ['Change the details', 'consignee_name', 'cause']];
+  for (const [at, [button, nameField, reasonField]] of forms.entries()) {
+    const [before, name] = at === 0 ? [buyer, 'Rival Gems'] : ['Rival Gems', buyer];
+    await open(`correct?record=certificate/${disputed}`);
+    await browser.press(button);
+    await browser.type(`[name=${nameField}]`, name);
+    await browser.type(`[name=${reasonField}]`, 'Another buyer');
+    await browser.click('form button[type=submit].big');
+    await browser.see(`IN-TRADER-01 belongs to ${before}`);
+    await browser.click('form button[type=submit].big');
+    await browser.find('#notice');
+  }
+});
+
 test('a disputed reweighing has one short box, and closing the dispute ends it', async () => {
   const number = disputed;
   office.send('BW', {action: 'cert.ship', number, seals: ['S1001', 'S1002']});
@@ -170,6 +187,23 @@ test('further goods are expected only if a parcel is missing', async () => {
   assert.deepEqual(await dutiesAbout(number), ['IN rest_to_come']);
 });
 
+test('a seller’s new name clears the earlier address, and gets a warning', async () => {
+  for (const [number, name] of [['BW-0000011', 'Sample Mining Ltd'], ['BW-0000012', 'Another Seller']]) {
+    ship(number, `${number.slice(-2)}0.00`);
+    await open(`certificate/${number}`);
+    await browser.act('cert.arrive');
+    await browser.find('[name=consignor_name]');
+    const isFirst = number === 'BW-0000011';
+    assert.deepEqual(await valuesOf('consignor_address'), [isFirst ? '' : 'Plot 1']);
+    await browser.type('[name=consignor_name]', name);
+    assert.deepEqual(await valuesOf('consignor_address'), ['']);
+    await browser.type('[name=consignor_address]', 'Plot 1');
+    assert.equal(/belonged to Sample Mining Ltd/.test(await reviewed()), !isFirst);
+    await browser.click('.review .primary');
+    await browser.find('#notice');
+  }
+});
+
 test('held goods need a decision, and the review of their receipt has one list', async () => {
   const number = 'BW-0000003';
   ship(number, '510.00');
@@ -190,6 +224,14 @@ test('held goods need a decision, and the review of their receipt has one list',
   assert.match(hold, /Goods on hold[^]*broken seals[^]*Measured weight differs/);
   assert.deepEqual(others, ['The weight is 30.00 carats less than declared.']);
   assert.equal((await alarmsOn(browser)).filter((text) => text.length > 20).length, 1);
+});
+
+test('the exporter of held goods learns who ends its task', async () => {
+  await signIn('BW');
+  assert.match((await problemsOf('BW-0000003')).boxes[0], /or else wait for the importing office’s decision/);
+  await open('today?list=other');
+  await browser.see('this task ends when the importing office decides');
+  await signIn('IN');
 });
 
 test('the report of a duplicate says whose root key must sign', async () => {
@@ -237,6 +279,15 @@ test('for an exporter on paper, the importer’s own root key ends the stop', as
   await browser.click('.review .primary');
   await browser.find('#notice');
   assert.deepEqual((await problemsOf(number)).boxes, []);
+});
+
+test('banned goods on hold need a decision, which cannot be a receipt', async () => {
+  const number = 'BW-0000005';
+  ship(number, '530.00');
+  office.send('IN', {action: 'receipt.hold', number, cause: 'Banned'});
+  office.kimberlite('ban', 'impose', 'BW', '--as', 'IN', '--instrument', 'Order 1', '--yes');
+  await signIn('IN');
+  assert.deepEqual((await problemsOf(number)).buttons, ['Decide on the goods']);
 });
 
 test('More leads to each page that the navigation lacks, and that page has the link’s name', async () => {

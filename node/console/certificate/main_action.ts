@@ -20,7 +20,9 @@ const pageLabels: Partial<Record<string, TextKey>> = {
 };
 
 function mayTake(
-    {key}: Ledger, {actions: {actions, corrections}}: Contents, {event, participant, page}: Step): boolean {
+    {key}: Ledger, {actions: {actions, corrections}}: Contents, {event, participant, duty, page}: Step): boolean {
+  // A ban can rule out the receipt, but the office must still decide.
+  if (duty === 'held') return actions.some((action) => action.event === 'receipt.refuse' || action.event === event);
   if (!page) return actions.some((action) => action.event === event);
   if (event === 'correct.sign') return corrections?.pending.some(({can_sign: canSign}) => canSign) ?? false;
   return participant === key?.party && key.kind === (event === 'cert.close_incident' ? 'root' : 'body');

@@ -41,6 +41,9 @@ export function dueSteps(contents: Contents): Step[] {
       ({event, participant, duty_id: duty, page}) =>
           ({event: String(event), participant: String(participant), duty: String(duty), page: String(page)}));
   if (!worst) return next;
+  // Moving the goods on would make the proposal lapse.
+  if (worst.code === 'correction_pending' && !worst.source)
+    return [...stepAgainst(contents, worst), ...next.filter(({event}) => !releasingEvents.includes(event)), ...reports];
   if (worst.level !== 'stop') return [...stepAgainst(contents, worst), ...next, ...reports];
   const stopped = (step: Step): Step =>
       releasingEvents.includes(step.event) ? {...step, event: 'receipt.hold', duty: 'stopped'} : step;

@@ -4,6 +4,7 @@ import {Change, choiceOf, choicePage, Correction, correctionPage, Offer, recordP
 import {Refusal} from '../api/ledger';
 import {ForeignParty, saveForeignParty} from '../api/office';
 import {catchUp} from '../api/table_lag';
+import {consigneeGuard, consigneeWarning} from '../forms/consignee_check';
 import {originalWarning} from '../forms/name_form';
 import {afterPriceWarning} from '../forms/price_warning';
 import {fieldErrorOf} from '../forms/refusals';
@@ -14,7 +15,6 @@ import {consigneeCard} from '../issuing/new_certificate';
 import {Fields} from '../proof/wire';
 import {changeButton} from '../records/correction_changes';
 import {appliedDetails, appliedLabel, openCorrections, signerText} from '../records/correction_status';
-import {consigneeWarning} from '../signing/consignee_check';
 import {reviewEvent} from '../signing/event_review';
 import {Child, h, replace} from '../ui/dom';
 import {Answers, FieldError, focusOn, formCard} from '../ui/fields';
@@ -40,12 +40,14 @@ class CorrectionForm {
   readonly news = h('div', {id: 'corrected-first', role: 'alert', tabindex: -1});
   private readonly fields = h('div', {class: 'stack sections'});
   private readonly saved: SavedInput;
+  private readonly checkConsignee: ReturnType<typeof consigneeGuard>;
   private parts: FormParts;
   private opened: Fields;  ///< the input that would change nothing
 
   constructor(
       private context: FormContext, private subject: Subject, private offer: Offer,
       private readonly shipment?: Fields) {
+    this.checkConsignee = consigneeGuard(subject.ledger);
     this.parts = this.draw({});
     this.opened = this.parts.typed();
     const contents = {typed: () => this.input(), restore: (input: Fields) => this.restore(input)};
@@ -154,6 +156,10 @@ class CorrectionForm {
           async (error: unknown) => await this.recover(error) ? [] : [fieldErrorOf(error, this.controls())]);
     const consignee = this.consignee();
     if (!consignee) return [{message: translate('correct_unchanged')}];
+    const doubts = this.isChanged('consignee_name') ?
+        await this.checkConsignee(offer.values, consignee.name, this.controls()['consignee_name']) :
+        [];
+    if (doubts.length > 0) return doubts;
     await saveForeignParty(ledger, id, consignee, {reason: textOf(fields['cause'])});
     this.saved.discard();
     showNotice(translate('correct_consignee_saved'));

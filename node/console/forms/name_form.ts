@@ -13,6 +13,8 @@ import {alertBox} from '../ui/status';
 import {closeStep, openForm, showNotice} from '../ui/step';
 import {translate} from '../words/words';
 
+import {consigneeGuard} from './consignee_check';
+
 export const sides = ['exporter', 'importer'] as const;
 
 /// Returns a place that shows a warning once the node reports a printed original, or fails to respond.
@@ -47,9 +49,14 @@ function editName(
     reasonField.hidden = false;
     return {control: reason, message: translate('party_reason_missing')};
   };
+  const checkConsignee = consigneeGuard(ledger);
   const save = async () => {
     const party = {name: name.value.trim(), address: address.value.trim()};
     if (!party.name) return [{control: name, message: translate('paper_party_name_missing')}];
+    const doubts = !isOwn && side === 'importer' && party.name !== known?.name ?
+        await checkConsignee(certificate, party.name, name) :
+        [];
+    if (doubts.length > 0) return doubts;
     try {
       await (isOwn ? saveCertificateCompany : saveForeignParty)(ledger, number, party, {reason: reason.value});
     } catch (error) {

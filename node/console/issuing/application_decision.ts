@@ -2,11 +2,11 @@
 import {SavedInput} from '../account/saved_input';
 import {Application, ApplicationContent, declineApplication, Inspection} from '../api/office';
 import {Assessment, notChecked} from '../concerns/concern';
+import {consigneeWarning} from '../forms/consignee_check';
 import {fieldErrorOf} from '../forms/refusals';
 import {Fields} from '../proof/wire';
 import {nextNumber} from '../records/next_number';
 import {Allocation, refusalWith} from '../signing/allocation';
-import {consigneeWarning} from '../signing/consignee_check';
 import {reviewEvent} from '../signing/event_review';
 import {completeWithMove} from '../signing/write_off_move';
 import {h} from '../ui/dom';

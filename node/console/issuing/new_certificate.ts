@@ -2,9 +2,9 @@
 import {SavedInput} from '../account/saved_input';
 import {Ledger} from '../api/ledger';
 import {ApplicationContent, ForeignParty} from '../api/office';
+import {consigneeWarning} from '../forms/consignee_check';
 import {afterPriceWarning} from '../forms/price_warning';
 import {Fields} from '../proof/wire';
-import {consigneeWarning} from '../signing/consignee_check';
 import {sharedDrafts} from '../signing/drafts';
 import {reviewEvent} from '../signing/event_review';
 import {Child, h, replace} from '../ui/dom';

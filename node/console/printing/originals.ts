@@ -111,9 +111,8 @@ export function originalsForm(ledger: Ledger, page: HTMLElement, all: Printable[
   };
   const content = [
     h('p', {}, translate('original_lead')),
-    isReprint ?
-        [alertBox('attention', translate('original_still_valid')), field(translate('original_reason'), reason)] :
-        null
+    isReprint ? [alertBox('progress', translate('original_still_valid')), field(translate('original_reason'), reason)] :
+                null
   ];
   const label = translateCount(isReprint ? 'original_reprint' : 'original_print', sheets.length);
   return formCard(

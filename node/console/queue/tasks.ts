@@ -69,6 +69,7 @@ const advice: Partial<Record<string, TextKey>> = {
   stock_to_compare: 'advice_stock_to_compare',
   stock_to_settle: 'advice_stock_to_settle',
   to_attest: 'advice_to_attest',
+  to_correct: 'advice_to_correct',
   to_expire: 'advice_to_expire',
   value_does_not_open: 'advice_value_does_not_open',
   viewing_key_to_register: 'advice_viewing_key_to_register',

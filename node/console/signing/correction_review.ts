@@ -48,7 +48,7 @@ export async function finalPartiesCard(ledger: Ledger, event: Fields): Promise<C
 
 function consequences(correction: Correction): Child {
   const {revision_before: before = 1, revision_after: after = 1} = correction;
-  const notice = (title: string, text: string) => alertBox('attention', h('h2', {}, title), h('p', {}, text));
+  const notice = (title: string, text: string) => alertBox('progress', h('h2', {}, title), h('p', {}, text));
   return [
     correction.outdates_print ?
         notice(translate('correct_print_title'), translate('correct_print_text', {before, after})) :

@@ -17,7 +17,7 @@ import {actionLabel, translate} from '../words/words';
 import {complete, warningsAbout} from './completion';
 import {openRecordingDraft} from './drafts';
 import {reviewEvent, reviewExactEvents, ReviewOptions} from './event_review';
-import {exporterFields, splitExporter} from './exporter_name';
+import {exporterFields, exporterWarnings, linkExporter, splitExporter} from './exporter_name';
 import {FollowUp} from './follow_up';
 import {reviewPresets} from './unpublished_texts';
 
@@ -74,6 +74,7 @@ export async function startEvent(
       done: signed,
       action: given.label,
       content,
+      warnings: exporterWarnings(seller, filled.read()),
       attachments,
       saved,
       followUp: {...followUp, ...exporter.followUp}
@@ -83,6 +84,7 @@ export async function startEvent(
     const moreFields = [...given.moreFields ?? [], ...seller.fields];
     const values = {...seller.values, ...given.values};
     const form = eventForm(ledger, schema, kind, {...given, values, documents, moreFields}, review);
+    linkExporter(form.element, seller);
     const above = figures && h('div', {}, figures(form.read()));
     if (above) form.element.addEventListener('input', () => replace(above, figures(form.read())));
     showForm(place, heading(), form, given.context?.() ?? above);

@@ -3,6 +3,7 @@
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {isOwnOfficer} from '../api/office';
+import {searchKey} from '../frame/search';
 import {Field, Fields} from '../proof/wire';
 import {h} from '../ui/dom';
 import {card, facts} from '../ui/layout';
@@ -12,10 +13,14 @@ import {FollowUp} from './follow_up';
 
 const askingEvents = ['cert.arrive', 'receipt.confirm'];
 
+export interface ExporterFields {
+  fields: Field[];
+  values: {consignor_name?: string, consignor_address?: string};  ///< from an earlier import with the same trader ID
+}
+
 /// Returns the fields to add to an event's form, which are none once the office has stored the import's exporter. A
 /// name from an earlier import is only their first value, because the officer has yet to compare it with this paper.
-export async function exporterFields(
-    ledger: Ledger, event: string, number: string): Promise<{fields: Field[], values: Fields}> {
+export async function exporterFields(ledger: Ledger, event: string, number: string): Promise<ExporterFields> {
   const none = {fields: [], values: {}};
   if (!askingEvents.includes(event) || !number || !isOwnOfficer(ledger)) return none;
   const [[certificate], names] =
@@ -27,6 +32,22 @@ export async function exporterFields(
     fields: Object.keys(values).map((name) => ({number: 0, name, json: name, kind: 'text', optional: true})),
     values
   };
+}
+
+/// Clears the earlier exporter's address in `form` when the officer enters another name.
+export function linkExporter(form: HTMLElement, {values}: ExporterFields): void {
+  const [name, address] = Object.keys(values).map((one) => form.querySelector<HTMLInputElement>(`[name=${one}]`));
+  const firstAddress = address?.value;
+  name?.addEventListener('input', () => {
+    if (address && address.value === firstAddress && name.value.trim() !== values.consignor_name) address.value = '';
+  });
+}
+
+/// Warns if the typed event names the exporter differently from an earlier import.
+export function exporterWarnings(
+    {values: {consignor_name: known}}: ExporterFields, {consignor_name: typed}: Fields): string[] {
+  const differs = known && typed && searchKey(known) !== searchKey(String(typed));
+  return differs ? [translate('exporter_other_name', {name: known})] : [];
 }
 
 /// Takes those fields out of the form's event. If they are filled in, also returns their part of the review, and the

@@ -15,6 +15,8 @@ export const dutyTexts = {
   advice_incident_to_close:
       'Your authority closes the report with its root key (its main key), once the matter is clear.',
   advice_rest_to_come: 'Record the missing parcels when they arrive. If they never do, this task ends by itself.',
+  advice_to_correct:
+      'The goods are on hold. If the certificate is right, this task ends when the importing office decides.',
   advice_presented_twice:
       'Two or more certificates have the same number. Ask the exporting country which one is genuine.',
   advice_correction_to_sign:
@@ -70,11 +72,11 @@ export const dutyTexts = {
   next_to_ship: 'seal and release the goods, then print the certificate',
   next_to_arrive: 'record the arrival',
   next_to_confirm: 'weigh the goods and confirm receipt',
-  next_held: 'decide whether to accept, refuse or seize the goods',
+  next_held: 'decide what happens to the goods',
   next_to_send_back: 'return the goods',
   next_to_take_back: 'record the return of the goods',
   next_to_approve: 'approve or deny the export',
-  next_to_correct: 'correct any errors in the certificate',
+  next_to_correct: 'correct the certificate if it has an error, or else wait for the importing office’s decision',
   next_seized: 'release the goods or declare them forfeited',
   next_confirmation_to_request: 'request the import confirmation from the importing country, then record it',
   next_contest_to_answer: 'respond to the exporting country’s objection to this certificate',

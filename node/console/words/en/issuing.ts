@@ -36,6 +36,10 @@ export const issuingTexts = {
   consignee_other_name:
       'The trader ID {trader} belongs to {name} on certificate {number}. Check the ID, because its holder will read' +
       ' the price and be recorded as the importer.',
+  exporter_other_name:
+      'On an earlier import, this exporter’s trader ID belonged to {name}. Compare the name with the printed ' +
+      'certificate.',
+  consignee_save_anyway: 'If the ID is right, click the button again to save this name.',
   consignee_name_missing: 'Enter the consignee’s name.',
   consignee_address: 'Consignee’s address',
   consignee_address_missing: 'Enter the consignee’s address.',

@@ -165,7 +165,7 @@ export const printingTexts = {
   originals_printed: 'Originals printed: {count}',
   original_printed_at: 'Print {print}: {time}',
   original_still_valid:
-      'An earlier original of this revision still scans as valid, even if it names another company. You must take it back and destroy it. If you cannot, report the loss and issue a replacement. Before shipment, void the certificate instead.',
+      'An earlier original of this revision still scans as valid, even if it names another company. If you print another, take the earlier one back and destroy it. If you cannot, report the loss and issue a replacement. Before shipment, void the certificate instead.',
   original_logged: 'The print is logged. Sign and stamp each original.',
   original_count: 'Originals printed: {count}. Latest: {time}.',
   original_obstacle_office: 'Only an officer of the issuing office ({office}) can print the original.',
