@@ -226,7 +226,8 @@ test('equal carats have equal percentages, whatever their basis points', async (
   proxy.change = (path, content) =>
       path.startsWith('/v1/shares') ? JSON.stringify({...JSON.parse(content), rows}) : undefined;
   await open('/certificate/BW-0000001', '13.33%');
-  assert.deepEqual((await textOf('#origins')).match(/[\d.]+%/g), ['73.33%', '13.33%', '13.33%', '100.00%', '73.33%']);
+  assert.deepEqual((await textOf('#origins')).match(/[\d.]+%/g), ['73.33%', '13.33%', '13.33%', '100.00%']);
+  assert.match(await textOf('#traced'), /73\.33%/);
 });
 
 test('an officer sees the price, and the outcome of an envelope that is not on the ledger', async () => {

@@ -23,16 +23,22 @@ struct Counterpart {
   std::string name;
   std::vector<std::string> concerns;
   /// For a task of the importer that ends before its concern does, returns true while the task is open.
-  bool (*is_open)(const v1::CertificateRecord&){};
+  bool (*is_open)(const v1::CertificateRecord&, std::int32_t today){};
 };
 
-bool awaits_receipt(const v1::CertificateRecord& goods) {
+bool awaits_receipt(const v1::CertificateRecord& goods, std::int32_t /*today*/) {
   return goods.state() == v1::CERTIFICATE_STATE_SHIPPED || goods.state() == v1::CERTIFICATE_STATE_ARRIVED ||
          goods.state() == v1::CERTIFICATE_STATE_HELD;
 }
 
-bool awaits_office(const v1::CertificateRecord& goods) {
-  return awaits_receipt(goods) || goods.unchecked();
+bool awaits_office(const v1::CertificateRecord& goods, std::int32_t today) {
+  return awaits_receipt(goods, today) || goods.unchecked();
+}
+
+bool awaits_parcel(const v1::CertificateRecord& goods, std::int32_t today) {
+  constexpr int kDaysToWait = 30;
+  return goods.received_parcels() < goods.parcels() &&
+         today - day_of(TimeMs{goods.history().rbegin()->at_ms()}) <= kDaysToWait;
 }
 
 const std::vector<Counterpart>& counterparts() {
@@ -46,7 +52,7 @@ const std::vector<Counterpart>& counterparts() {
       {"discrepancy", {"seals", "importer_declared", "importer_parcels"}, awaits_office},
       {"duplicate_reported", {"duplicate_reported", "duplicate_answered"}, awaits_receipt},
       {"dispute", {"disputed"}},
-      {"rest_to_come", {"short_delivery"}},
+      {"rest_to_come", {"short_delivery"}, awaits_parcel},
       {"to_expire", {"expired"}}};
   return kCounterparts;
 }
@@ -67,7 +73,7 @@ const std::vector<Attempt>& attempts() {
       {"cert.arrive", R"("number":"$ID")", true},
       {"receipt.confirm", R"("number":"$ID","carats":"$CARATS","usd":"1.00","cause":"checked")", true},
       {"receipt.record", R"("number":"$ID","usd":"1.00","receipt_date":"$TODAY")", true},
-      {"receipt.supplement", R"("number":"$ID","id":"REST","carats":"0.01","usd":"1.00","parcels":1)"},
+      {"receipt.supplement", R"("number":"$ID","id":"REST","carats":"0.01","usd":"1.00","parcels":1)", true},
       {"receipt.close_dispute", R"("number":"$ID","cause":"checked")"},
       {"seizure.release", R"("number":"$ID","cause":"checked")"},
       {"tech.issue", R"("number":"$ID","tech":"$IMPORTER-T999999")"},
@@ -137,7 +143,7 @@ void compare_concerns(const std::set<std::string>& listed, const Counterpart& co
     const auto is_raised = [&](const std::string& code) { return certificate.concerns.find(code) != nullptr; };
     if (std::ranges::none_of(counterpart.concerns, is_raised)) continue;
     if (counterpart.is_open != nullptr &&
-        (!counterpart.is_open(goods) ||
+        (!counterpart.is_open(goods, world.today()) ||
          test::record_or_empty<v1::ParticipantRecord>(world, goods.importer()).unconnected()))
       continue;
     // A35 has one row for all uses of a printed number.

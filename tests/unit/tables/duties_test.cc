@@ -167,7 +167,7 @@ void play_certificates(DutyScenarios& all) {
   all["held"] = {"EC", kNumber, "receipt.hold", after(shipped(), {held, confirmed})};
   const ScenarioStep corrected{office_key("BW"), correct(kNumber, kWeight * 95 / 100)};
   all["to correct"] = {"BW", kNumber, "receipt.hold", after(shipped(), {held, corrected})};
-  const ScenarioStep part{office_key("EC"), confirm(kNumber, "EC", kWeight * 9 / 10)};
+  const ScenarioStep part{office_key("EC"), with(confirm(kNumber, "EC", kWeight * 9 / 10), {{"parcels", 1}})};
   const ScenarioStep rest{office_key("EC"), supplement(kNumber, kWeight / 10)};
   all["rest to come"] = {"EC", kNumber, "receipt.confirm", after(shipped(), {part, rest})};
   const ScenarioStep refused{office_key("EC"), refuse(kNumber)};
