@@ -2,7 +2,7 @@
 // The totals and the legend cover all rows, so that an unexpected origin or default shows without paging.
 import {isConfidential} from '../api/confidentiality';
 import {Ledger} from '../api/ledger';
-import {searchKey} from '../frame/search';
+import {searchKey} from '../formats/codes';
 import {isUnset, valueField} from '../proof/prices';
 import {hundredths} from '../proof/wire';
 import {fieldLabel} from '../records/labels';

@@ -1,6 +1,6 @@
 // The explorer's search box, and its results: /explorer/search?text=TEXT.
-import {certificateId} from '../formats/codes';
-import {certificatesPage, certificatesWith, findById, Match, searchKey, searchPage} from '../frame/search';
+import {certificateId, searchKey} from '../formats/codes';
+import {certificatesPage, certificatesWith, findById, Match, searchPage} from '../frame/search';
 import {Child, h, link, replace} from '../ui/dom';
 import {backLink, card, padded, pageHead} from '../ui/layout';
 import {navigate, redirect} from '../ui/router';

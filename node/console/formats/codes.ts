@@ -23,6 +23,11 @@ export function plainSigns(text: string): string {
       .replace(/^ +| +$/g, '');
 }
 
+/// Reduces a text to its letters and digits, in lower case and without accents, for comparison with other such keys.
+export function searchKey(text: string): string {
+  return plainSigns(text).normalize('NFKD').toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+}
+
 /// Converts only the ASCII letters to upper case.
 export function capitals(text: string): string {
   return text.replace(/[a-z]+/g, (letters) => letters.toUpperCase());

@@ -12,11 +12,6 @@ export function certificatesPage(query: Query<'parcels'> = {}): string {
   return withQuery('/certificates', query);
 }
 
-/// Reduces a text to its letters and digits, in lower case and without accents, for comparison with other such keys.
-export function searchKey(text: string): string {
-  return plainSigns(text).normalize('NFKD').toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
-}
-
 /// Returns the URL of the explorer's search for `text`.
 export function searchPage(text: string): string {
   return `/explorer/search?${new URLSearchParams({text})}`;

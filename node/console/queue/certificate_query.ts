@@ -1,7 +1,7 @@
 // Turns the URL of the certificate list into a query of the view `parcels`. The node searches numbers, seals and
 // companies. This module resolves the names of countries and states in the user's language.
 import {Ledger, Query, Sum} from '../api/ledger';
-import {searchKey} from '../frame/search';
+import {searchKey} from '../formats/codes';
 import {monthInAddress} from '../ui/month_field';
 
 /// The node's limit on the certificates of each kind of match (kSearchCandidatesMax in node/tables/search.h).

@@ -2,8 +2,8 @@
 // first selects the duties that may match.
 import {Ledger} from '../api/ledger';
 import {isOwnOfficer} from '../api/office';
+import {searchKey} from '../formats/codes';
 import {countryCodes} from '../formats/countries';
-import {searchKey} from '../frame/search';
 import {territoryName} from '../records/origins';
 
 import {LongQueue} from './duties';

@@ -3,7 +3,7 @@
 import {loadCompanyNames} from '../api/company_names';
 import {Ledger} from '../api/ledger';
 import {isOwnOfficer} from '../api/office';
-import {searchKey} from '../frame/search';
+import {searchKey} from '../formats/codes';
 import {Field, Fields} from '../proof/wire';
 import {h} from '../ui/dom';
 import {card, facts} from '../ui/layout';

@@ -5,7 +5,7 @@ import {forEachConcurrently} from '../api/batches';
 import {Cells, Ledger, Query, Row, tableToDownload} from '../api/ledger';
 import {isOwnTrader} from '../api/office';
 import {optional} from '../api/optional_data';
-import {searchKey} from '../frame/search';
+import {searchKey} from '../formats/codes';
 import {translate} from '../words/words';
 
 import {newestFirst, shipmentsAs} from './shipments';
