@@ -118,15 +118,17 @@ TEST(Actions, DependOnTheSigningKey) {
 
 TEST(Actions, AskForTheReasonOfAReceiptOnlyIfTheRulesNeedOne) {
   World world(small_genesis(newest_supported_rules_version()));
-  const auto missing = [&] {
-    for (const guidance::Action& action : offered(world, office_key("EC"), std::string("certificate/") + kNumber))
+  const auto missing = [&](const char* importer, const std::string& number) {
+    for (const guidance::Action& action : offered(world, office_key(importer), "certificate/" + number))
       if (action.event->name == "receipt.confirm") return action.missing;
     return std::vector<std::string>{"not offered"};
   };
-  accept(world, office_key("BW"), production(world, kNumber, "EC"), ship(kNumber));
-  EXPECT_THAT(missing(), ElementsAre("cause"));
-  accept(world, trader("EC"), acknowledge(kNumber));
-  EXPECT_THAT(missing(), testing::IsEmpty());
+  accept(world, office_key("BW"), production(world, "BW-0000900", "EC"), ship("BW-0000900"));
+  EXPECT_THAT(missing("EC", "BW-0000900"), testing::IsEmpty()) << "its policy is authority_only";
+  accept(world, office_key("BW"), production(world, kNumber, "IN"), ship(kNumber));
+  EXPECT_THAT(missing("IN", kNumber), ElementsAre("cause")) << "it has the default policy";
+  accept(world, trader("IN"), acknowledge(kNumber));
+  EXPECT_THAT(missing("IN", kNumber), testing::IsEmpty());
 }
 
 /// Returns the steps that are due for kNumber, such as "EC cert.arrive".
