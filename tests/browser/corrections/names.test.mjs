@@ -54,6 +54,10 @@ test('a fixed name changes only with a reason, and the history shows the change'
     await browser.press('Correct a mistake');
     await browser.press(`Edit the ${side}`);
     await browser.enter('[name=party_name]', name);
+    if (side === 'importer') {
+      await browser.see('EC-TRADER-01 belongs to Sample Buyer');
+      await browser.press('Save');
+    }
     await browser.see('Enter the reason for the change');
     await browser.enter('[name=party_reason]', 'As on the invoice');
     await browser.see(`After: ${name}`);

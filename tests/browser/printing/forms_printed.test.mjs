@@ -256,6 +256,8 @@ test('an officer enters the consignee, whom both kinds of form then name', async
   await browser.type('[name=party_name]', consignee.name);
   await browser.type('[name=party_address]', consignee.address);
   await browser.press('Save');
+  await browser.see('EC-TRADER-01 belongs to Sample Buyer');
+  await browser.press('Save');
   await browser.see(`${consignee.name}\n12 Sample Street, 2018 Antwerp`);
 
   await useLayout(layoutOf({importer_company: [20, 40, 50], number: [20, 50, 50]}));
