@@ -283,11 +283,14 @@ test('for an exporter on paper, the importer’s own root key ends the stop', as
 
 test('banned goods on hold need a decision, which cannot be a receipt', async () => {
   const number = 'BW-0000005';
+  office.kimberlite('ban', 'impose', 'BW', '--as', 'IN', '--instrument', 'Order 1', '--yes');
   ship(number, '530.00');
   office.send('IN', {action: 'receipt.hold', number, cause: 'Banned'});
-  office.kimberlite('ban', 'impose', 'BW', '--as', 'IN', '--instrument', 'Order 1', '--yes');
   await signIn('IN');
-  assert.deepEqual((await problemsOf(number)).buttons, ['Decide on the goods']);
+  const {boxes, buttons} = await problemsOf(number);
+  assert.match(boxes[0], /Order 1/);
+  assert.deepEqual(buttons, ['Decide on the goods']);
+  assert.doesNotMatch(await browser.run('return document.querySelector("main").textContent'), /Confirm receipt/);
 });
 
 test('More leads to each page that the navigation lacks, and that page has the link’s name', async () => {
