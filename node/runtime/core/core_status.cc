@@ -173,6 +173,9 @@ CoreStatus Core::status() const {
     out.warnings.push_back(std::move(margin));
   out.why = is_halted() ? conflicts_.halt_reason() : stall_reason(reach, membership_.validators(), out.replica);
   out.progressing = out.why.empty();
+  // A new key waits for the other validators, so its operator needs to know which of them are missing, and why.
+  if (eligibility_.awaits_first_vote() && !reach.is_key_unlisted && !out.progressing && !is_halted())
+    out.role += "; " + out.why;
   return out;
 }
 

@@ -148,14 +148,9 @@ TEST(Warnings, AnOldPeerIsReportedAsTooOld) {
   DaemonNetwork network({});
   const auto [caller, called] =
       std::ranges::minmax(network.codes(), {}, [&](const std::string& code) { return network.node_key(code); });
-  // The node must have voted before, or its status would say only that it has not.
-  network.start_all();
-  ASSERT_TRUE(network.wait_all_ready(kWaitTimeoutMs)) << network.describe();
-  commit(network, called, 1);
-  network.kill_all();
+  // The node has never voted, as on the day of founding, and must still say what it is waiting for.
   network.start(called);
   ASSERT_TRUE(network.wait_ready(called, kWaitTimeoutMs, false));
-  const std::size_t logged_before = read(network.log_file(called)).size();
   const ByzantinePeer old(network, caller);
   const auto connect_until_logged = [&](const std::string& text, const std::string& hello) {
     return wait_until(kWaitTimeoutMs, [&] {
@@ -164,7 +159,7 @@ TEST(Warnings, AnOldPeerIsReportedAsTooOld) {
         peer.write_frame(hello);
         EXPECT_TRUE(peer.wait_closed());
       }
-      return read(network.log_file(called)).substr(logged_before).contains(text);
+      return read(network.log_file(called)).contains(text);
     });
   };
   ASSERT_TRUE(connect_until_logged(
@@ -175,7 +170,8 @@ TEST(Warnings, AnOldPeerIsReportedAsTooOld) {
   const auto status = *test::must(network.client(called).status());
   EXPECT_THAT(std::ranges::find(status.validators(), caller, &v1::ValidatorStatus::participant)->why(),
               HasSubstr("runs release 0.3.0"));
-  EXPECT_THAT(status.why(), HasSubstr(caller + " (its release is too old)"));
+  EXPECT_THAT(status.why(),
+              testing::AllOf(HasSubstr("has not voted yet"), HasSubstr(caller + " (its release is too old)")));
 }
 
 }  // namespace
