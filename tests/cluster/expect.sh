@@ -21,5 +21,15 @@ prints_times() {
   [ "$(grep -cE -- "$2" <<<"$output")" = "$1" ] || die "expected $1 lines that match '$2': $last_command" "$output"
 }
 
+# succeeds_soon COMMAND...: repeats the command until it succeeds, and keeps its output.
+succeeds_soon() {
+  local -r seconds_max=90 began=$SECONDS
+  last_command=$*
+  until output=$("$@" 2>&1 </dev/null); do
+    ((SECONDS - began < seconds_max)) || die "the command never succeeded: $last_command" "$output"
+    sleep 0.2
+  done
+}
+
 # on_terminal PROMPT ANSWER PROGRAM...: runs the program on a terminal, and answers each prompt.
 on_terminal() { python3 "$KIMBERLITE_ROOT/tests/cluster/keys/on_terminal.py" "$@"; }

@@ -32,7 +32,7 @@ const std::vector<Setting>& settings() {
        "File that contains the network's genesis document. It must be identical on all nodes."},
       {"node.viewing_keys_dir", "`viewing-keys`",
        "Folder with the participant's viewing keys (`*.key`) and with values that others have exported (`*.values`). "
-       "Only a network with confidential values uses it. The node notices new and removed files without a restart."},
+       "Only a network with confidential values uses it. The node checks it for new and removed files every second."},
       {"node.operator_contact", "none",
        "How the public can reach the node's operator, such as `\"KP Office, kp@example.org, +267 555 0100\"`: one line "
        "of at most 300 bytes. Anybody can read it on the front page and in `/v1/status`."},
