@@ -7,7 +7,7 @@ import {test} from 'node:test';
 
 import {importConsole, rememberSignatures} from './support/console_modules.mjs';
 
-const {checkMap, checkProof, readGenesis} = await importConsole(['proof/proof'], rememberSignatures);
+const {checkMap, checkProof, readGenesis, readSignedLog} = await importConsole(['proof/proof'], rememberSignatures);
 const fromHex = (text) => Uint8Array.from(Buffer.from(text, 'hex'));
 
 test('both verifiers agree on each proof', () => {
@@ -28,6 +28,13 @@ test('both verifiers agree on each proof', () => {
     ++counts[holds ? 'sound' : 'refused'];
   }
   assert.ok(counts.sound >= proofs / 10 && counts.refused > proofs / 2, JSON.stringify(counts));
+});
+
+test('a checkpoint that only strangers have signed lacks signatures, and is not called malformed', () => {
+  const genesis = readGenesis(fromHex(execFileSync(process.env.PROOF_ORACLE, ['1']).toString().split('\n')[0]));
+  const base64 = (bytes) => Buffer.alloc(bytes).toString('base64');
+  const note = `${genesis.networkName}\n1\n${base64(32)}\n\n— ${genesis.networkName} ${base64(68)}\n`;
+  assert.throws(() => readSignedLog(note, new Uint8Array(), genesis), /too few validators signed/);
 });
 
 test('a record of no bytes is proven, but no other record passes as one', () => {

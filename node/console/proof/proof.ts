@@ -339,7 +339,7 @@ function readCheckpoint(
       blank >= 0 && rest.length === 1 && rest[0] === '' && note.endsWith('\n'), where,
       'the text is not a signed checkpoint');
   must(origin === genesis.networkName && count === String(size), where, 'the network name or the log size differs');
-  const lines = note.slice(blank + 2, -1).split('\n');
+  const lines = note.slice(blank + 2).split('\n').slice(0, -1);
   const signers = lines.map((line) => {
     const [dash, name, encoded = '', ...more] = line.split(' ');
     must(dash === '—' && name === origin && more.length === 0, where, 'a signature line is malformed');
