@@ -117,10 +117,9 @@ export async function startNetwork(
     {validators, template = 'tests/browser/support/network.toml', change = (toml) => toml, settings = ''} = {}) {
   let started;
   const ports = spawn(RESERVE_PORTS, {stdio: ['ignore', 'pipe', 'inherit']});
-  after(async () => {
-    await started?.stop('SIGKILL');
-    ports.kill();
-  });
+  // The ports stay reserved until this process exits, because an open page remembers the network at its address.
+  ports.unref();
+  after(() => started?.stop('SIGKILL'));
   const firstPort = Number(await text(ports.stdout.take(1)));
   const home = join(mkdtempSync(join(tmpdir(), 'network-')), 'home');
   const toml = readFileSync(template, 'utf8');
