@@ -88,11 +88,11 @@ TEST(Warnings, WrongClockIsReportedByItsNodeAndByPeers) {
 TEST(Warnings, PeersBelieveACorrectedClockWithoutABlock) {
   DaemonNetwork network({});
   auto clock = test::must(chaos::NodeClock::make(network.folder() / "clock"));
-  clock->set_ahead(2 * kHourMs);
+  clock->set_ahead(3 * kHourMs);
   network.set_launch("AE", {.environment = clock->environment()});
   for (const char* code : {"AE", "BW", "EC"}) network.start(code);
   ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
-    return response_text(network, "BW", "/readyz").contains("its clock is 120 min ahead");
+    return response_text(network, "BW", "/readyz").contains("its clock is 3 h ahead");
   })) << response_text(network, "BW", "/readyz");
   clock->set_ahead(0);
   for (const char* code : {"AE", "BW", "EC"}) EXPECT_TRUE(network.wait_ready(code)) << network.describe();
