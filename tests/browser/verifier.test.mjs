@@ -30,7 +30,7 @@ test('both verifiers agree on each proof', () => {
   assert.ok(counts.sound >= proofs / 10 && counts.refused > proofs / 2, JSON.stringify(counts));
 });
 
-test('a checkpoint that only strangers have signed lacks signatures, and is not called malformed', () => {
+test('a checkpoint that only outside parties signed lacks signatures, and is not malformed', () => {
   const genesis = readGenesis(fromHex(execFileSync(process.env.PROOF_ORACLE, ['1']).toString().split('\n')[0]));
   const base64 = (bytes) => Buffer.alloc(bytes).toString('base64');
   const note = `${genesis.networkName}\n1\n${base64(32)}\n\n— ${genesis.networkName} ${base64(68)}\n`;
