@@ -18,7 +18,7 @@ inline constexpr std::uint32_t kFirstRulesVersion = 1;
 inline constexpr std::uint32_t kDefaultRulesVersion = 2;
 /// The newest version in this release. Call ledger::newest_supported_rules_version() to read it: tests replace that
 /// function to simulate the next release.
-inline constexpr std::uint32_t kNewestRulesVersion = 5;
+inline constexpr std::uint32_t kNewestRulesVersion = 6;
 
 /// A behaviour that one rules version introduced and all later versions keep.
 enum class RulesFeature : std::uint8_t {
@@ -289,6 +289,13 @@ enum class RulesFeature : std::uint8_t {
   kReplacementAfterRestriction,
   /// A production note needs a licence that had not expired on the day of mining, instead of on the day of entry.
   kLicenceValidWhenMined,
+
+  // Version 6: a producer's exports.
+
+  /// A certificate for production can have sources for a part of its weight.
+  kMixedProduction,
+  /// With a reason, production can be issued at any age. After `late_entry_days`, its dates need a second key.
+  kProductionAtAnyAge,
 };
 
 /// One row of the feature table.
@@ -399,6 +406,8 @@ inline constexpr auto kRulesFeatures = std::to_array<RulesFeatureRow>({
     {RulesFeature::kClosuresFollowNotes, "closures_follow_notes", 5},
     {RulesFeature::kReplacementAfterRestriction, "replacement_after_restriction", 5},
     {RulesFeature::kLicenceValidWhenMined, "licence_valid_when_mined", 5},
+    {RulesFeature::kMixedProduction, "mixed_production", 6},
+    {RulesFeature::kProductionAtAnyAge, "production_at_any_age", 6},
 });
 
 static_assert(

@@ -8,6 +8,7 @@
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/context.h"
@@ -111,9 +112,12 @@ Result<void> check_allowed_by_version(const OpenedEnvelope& envelope, const Even
       envelope.required_rules_version() > version ? required_rules_version(event) : kFirstRulesVersion;
   if (needed > version) {
     TRY(check_number_length(long_certificate_number(event), version));
+    const auto* issue = dynamic_cast<const v1::CertificateIssue*>(event.message);
+    const bool mixes = issue != nullptr && states_parts(*issue);
     return fail(Reason::NOT_YET_IN_FORCE, "",
                 concat({too_new_part(event, needed), " requires rules version ", std::to_string(needed),
-                        ", but the network uses version ", std::to_string(version)}));
+                        ", but the network uses version ", std::to_string(version)}),
+                mixes ? advice_on_mixing(version) : Remedy());
   }
   if (!has_feature(version, RulesFeature::kPrintableTextOnly) || envelope.is_fully_visible()) return {};
   return has_feature(version, RulesFeature::kVisibleTextOnly) ? check_fully_visible(*event.message)

@@ -42,7 +42,8 @@ constexpr TablePolicy kEventTablePolicies[] = {
     {"event_cert_expire", kEventFields, "log_index position number cause"},
     {"event_cert_issue", kEventFields,
      "log_index position number body importer basis origin weight_centicarats parcels issue_date expiry_date "
-     "exporter_trader importer_trader private_digest zone late_cause unknown_origin allocated",
+     "exporter_trader importer_trader private_digest zone late_cause unknown_origin allocated mined_centicarats "
+     "mined_origin imported_centicarats",
      "value_cents"},
     {"event_cert_issue_hs", kEventFields, "log_index position entry hs weight_centicarats", "value_cents"},
     {"event_cert_issue_origins", kEventFields, "log_index position entry value"},
@@ -76,7 +77,7 @@ constexpr TablePolicy kEventTablePolicies[] = {
     {"event_correct_certificate", kEventFields,
      "log_index position number cause corrections revision importer weight_centicarats parcels unknown_origin zone "
      "issue_date expiry_date ship_date exporter_trader importer_trader private_digest scan_digest with_receipt revive "
-     "allocated",
+     "allocated mined_centicarats mined_origin imported_centicarats",
      "value_cents"},
     {"event_correct_certificate_hs", kEventFields, "log_index position entry hs weight_centicarats", "value_cents"},
     // These rows restate the export note, which would reveal the suppliers.

@@ -30,7 +30,8 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "vouched_by receipt_vouched_by receipt_digest presented_twice printed_number recording_body scan_digest revision "
      "contest_cause contest_at contest_response contest_responded corrections last_correction proposals_count "
      "revision_envelope_id receipt_corrections unattested_centicarats replaces_corrected "
-     "acknowledgement_seals_unreported written_off_centicarats allocated ban_exception receipt_changed",
+     "acknowledgement_seals_unreported written_off_centicarats allocated ban_exception receipt_changed "
+     "mined_centicarats mined_origin",
      "value_cents received_value_cents acknowledgement_value_cents"},
     {"certificates_approvers", kCertificates, "key entry value"},
     {"certificates_bookings", kCertificates, "key entry flow period commitment omitted reversed_period"},

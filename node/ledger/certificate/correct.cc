@@ -4,6 +4,7 @@
 #include <string>
 
 #include "kimberlite/v1/event.pb.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/amounts.h"
@@ -44,6 +45,10 @@ Result<void> check_correction(const Context& context, const v1::CertificateRecor
                 has_other_way ? other_way
                               : "If the figures on a re-export are wrong, the importing office must refuse the "
                                 "goods and return them.");
+  if (is_mixed_production(certificate))
+    return fail(Reason::CORRECTION_NOT_ALLOWED, "number",
+                "some of the goods were imported, and this event corrects only goods that the exporter mined",
+                other_way);
   const std::int32_t percent = context.network.parameters().correction_percent();
   const std::int64_t declared = correction_base_weight(context, certificate);
   if (event.weight_centicarats() <= 0 || !within_percent(event.weight_centicarats(), declared, percent))

@@ -16,10 +16,18 @@ std::int32_t today(const Context& context) {
   return day_of(context.now);
 }
 
-std::int32_t late_entry_days(const Context& context, std::int32_t issue_day, bool is_reexport) {
-  const bool is_history = context.has(RulesFeature::kCertificatesFromBeforeJoining) &&
-                          issue_day < day_of(joined_ledger_at(context, context.signer.party()));
-  if (is_history || (is_reexport && context.has(RulesFeature::kTrueDatesAtAnyTime)))
+bool may_be_of_any_age(const Context& context, v1::Basis basis) {
+  if (basis == v1::BASIS_PRODUCTION) return context.has(RulesFeature::kProductionAtAnyAge);
+  return basis == v1::BASIS_REEXPORT && context.has(RulesFeature::kTrueDatesAtAnyTime);
+}
+
+bool is_before_joining(const Context& context, const std::string& participant, std::int32_t day) {
+  return context.has(RulesFeature::kCertificatesFromBeforeJoining) &&
+         day < day_of(joined_ledger_at(context, participant));
+}
+
+std::int32_t late_entry_days(const Context& context, std::int32_t issue_day, v1::Basis basis) {
+  if (is_before_joining(context, context.signer.party(), issue_day) || may_be_of_any_age(context, basis))
     return std::max(today(context) - std::max(issue_day, 0), 0);
   return late_entry_period(context);
 }

@@ -5,8 +5,10 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <string>
 #include <string_view>
 
+#include "kimberlite/v1/event.pb.h"
 #include "node/ledger/context.h"
 #include "proto/base/error.h"
 
@@ -31,9 +33,15 @@ Result<void> require_past_day(const Context& context, std::int32_t day, std::str
 std::int32_t late_entry_period(const Context& context);
 /// Returns how many days after its issue a certificate may still be entered, for example after an outage. There is no
 /// limit for a certificate that was issued before the signer's participant joined the ledger.
-/// Nor is there one for a re-export under RulesFeature::kTrueDatesAtAnyTime: it adds no carats, and a mistake in one of
-/// its sources can have blocked it for any time.
-std::int32_t late_entry_days(const Context& context, std::int32_t issue_day, bool is_reexport = false);
+/// Nor is there one for a basis that passes may_be_of_any_age().
+std::int32_t late_entry_days(const Context& context, std::int32_t issue_day, v1::Basis basis = {});
+/// Returns true if `day` is before the participant joined the ledger, so that it can enter that day's trade at any
+/// time.
+bool is_before_joining(const Context& context, const std::string& participant, std::int32_t day);
+/// Returns true if a certificate with this basis and a reason for the delay can be issued with any past date. Only the
+/// restrictions of its own dates can then refuse it, and under a later one its shipment needs an independent signature.
+/// A re-export adds no carats, and old production needs a second key (is_overdue_production()).
+bool may_be_of_any_age(const Context& context, v1::Basis basis);
 
 /// The local date that an event states for a shipment or a receipt.
 struct StatedDay {

@@ -1,5 +1,6 @@
 #include "node/ledger/certificate/issue.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -11,6 +12,7 @@
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/events.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/certificate/trade_restrictions.h"
@@ -24,16 +26,15 @@
 #include "node/ledger/lookups/traders.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/values/encrypted_values.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 
 namespace kimberlite::ledger {
 namespace {
 
-/// Returns true if only the measures of the issue date can refuse the certificate. It adds no carats, and under a later
-/// measure its shipment needs an independent signature, as if the certificate had been entered in time.
-bool is_past_reexport(const Context& context, const v1::CertificateIssue& event) {
-  return context.has(RulesFeature::kTrueDatesAtAnyTime) && event.basis() == v1::BASIS_REEXPORT &&
-         !event.late_cause().empty() && event.issue_day() < today(context);
+/// Returns true if only the restrictions of the issue date can refuse the certificate.
+bool is_from_past(const Context& context, const v1::CertificateIssue& event) {
+  return may_be_of_any_age(context, event.basis()) && !event.late_cause().empty() && event.issue_day() < today(context);
 }
 
 Result<void> check_exporter(const Context& context, const v1::CertificateIssue& event) {
@@ -42,7 +43,7 @@ Result<void> check_exporter(const Context& context, const v1::CertificateIssue& 
     return fail(Reason::NOT_A_PARTICIPANT, "", concat({exporter, " is not currently a participant"}));
   TRY(require_exporting_office(context.signer));
   TRY(require_named_office(context.signer, event.body()));
-  if (const auto bar = trade_bar(context, exporter); bar && !is_past_reexport(context, event))
+  if (const auto bar = trade_bar(context, exporter); bar && !is_from_past(context, event))
     return fail(Reason::EXPORTER_EMBARGOED, "", concat({"the measure ", bar->id(), " bars ", exporter, " from trade"}));
   return {};
 }
@@ -56,6 +57,29 @@ Result<void> check_number(const Context& context, const v1::CertificateIssue& ev
   if (is_lot)
     return fail(Reason::DUPLICATE_NUMBER, "number", concat({"the number ", event.number(), " has already been used"}));
   return require_unissued(context, event.number());
+}
+
+Remedy advice_on_age(const Context& context, std::int32_t late_days) {
+  if (late_days == 0)
+    return "Correct the date or, to enter an older printed certificate, give the reason for the delay" +
+           in_field("late_cause") + ".";
+  return concat({"Older production can be entered from rules version ",
+                 std::to_string(first_version_with(RulesFeature::kProductionAtAnyAge)),
+                 ", or after a motion has raised late_entry_days. Until then, use the earliest allowed date, ",
+                 format_date(today(context) - late_days),
+                 ", and state the true dates in a note (event cert.note). The statistics and the checks of measures "
+                 "then use the false dates."});
+}
+
+Result<void> check_dates(const Context& context, const v1::CertificateIssue& event) {
+  const std::int32_t late_days =
+      event.late_cause().empty() ? 0 : late_entry_days(context, event.issue_day(), event.basis());
+  Result<void> dates = require_dates(context, event.issue_day(), event.expiry_day(), late_days);
+  const std::int32_t slack = context.network.parameters().issue_date_slack_days();
+  const bool is_too_old = event.issue_day() < today(context) - std::max(late_days, slack);
+  if (!dates && is_too_old && (late_days == 0 || event.basis() == v1::BASIS_PRODUCTION))
+    dates.error().message.add_remedy(advice_on_age(context, late_days));
+  return dates;
 }
 
 /// Returns the origins that the event states, which are none for a mixed parcel without a list.
@@ -72,14 +96,26 @@ std::string origin_field(const v1::CertificateIssue& event) {
   return event.origin().empty() && !listed_origins(event).empty() ? "origins" : "origin";
 }
 
+Result<OriginSet> draw_imported_part(Context& context, const v1::CertificateIssue& event) {
+  const EmbargoCheck check = is_from_past(context, event) ? EmbargoCheck::kByCaller : EmbargoCheck::kToday;
+  return draw_sources(context, event.sources(), sourced_weight(event), StockUse::kReexport, check);
+}
+
+Result<void> prove_mixed_production(Context& context, const v1::CertificateIssue& event, const OriginSet& stated) {
+  if (territory_holder(context, event.mined_origin()) != context.signer.party())
+    return fail(Reason::ORIGIN_NOT_PROVEN, "mined_origin",
+                concat({"the origin of the mined part must be a territory of ", context.signer.party(), ", but is \"",
+                        event.mined_origin(), "\""}),
+                "Correct it or, if you mined none of the goods, set the basis to reexport.");
+  TRY_ASSIGN(const OriginSet proven, draw_imported_part(context, event));
+  if (proven.without(stated).empty()) return {};
+  return fail(Reason::ORIGIN_NOT_PROVEN, origin_field(event),
+              concat({"the origins (", stated.to_string(), ") must include the origins of the sources (",
+                      proven.to_string(), ")"}),
+              "List the origins of both the mined and the imported goods, or correct the sources.");
+}
+
 Result<void> prove_production(const Context& context, const v1::CertificateIssue& event, const OriginSet& stated) {
-  if (event.allocated())
-    return fail(Reason::ORIGIN_NOT_PROVEN, "allocated", "only a re-export has sources to allocate",
-                "Omit this field, or set the basis to reexport.");
-  if (event.sources_size() != 0)
-    return fail(Reason::ORIGIN_NOT_PROVEN, "sources",
-                "a certificate for production (diamonds mined in your own territory) must not list sources",
-                "Remove the sources, or set the basis to reexport.");
   if (stated.empty() || stated.has_unknown)
     return fail(Reason::ORIGIN_NOT_PROVEN, stated.has_unknown ? "unknown_origin" : "origin",
                 "a certificate for production (diamonds mined in your own territory) needs an origin",
@@ -89,7 +125,7 @@ Result<void> prove_production(const Context& context, const v1::CertificateIssue
       return fail(Reason::ORIGIN_NOT_PROVEN, origin_field(event),
                   concat({"for diamonds that you export as your own production, the origin must be a territory of ",
                           context.signer.party(), ", but is \"", origin, "\""}),
-                  "Correct the origin, or set the basis to reexport.");
+                  "Correct the origin or, if all the goods were imported, set the basis to reexport.");
   return {};
 }
 
@@ -101,9 +137,7 @@ Result<OriginSet> prove_reexport(Context& context, const v1::CertificateIssue& e
   if (event.sources().empty() && context.has(RulesFeature::kFurtherOrigins))
     return fail(Reason::SOURCES_NOT_EQUAL, "sources", "a re-export needs the lots that the goods came from",
                 "Name them, or let your client take the oldest (allocated).");
-  const EmbargoCheck check = is_past_reexport(context, event) ? EmbargoCheck::kByCaller : EmbargoCheck::kToday;
-  TRY_ASSIGN(OriginSet proven,
-             draw_sources(context, event.sources(), event.weight_centicarats(), StockUse::kReexport, check));
+  TRY_ASSIGN(OriginSet proven, draw_imported_part(context, event));
   if (OriginSet listed = listed_origins(event); !listed.empty()) {
     const bool may_add = context.has(RulesFeature::kFurtherOrigins);
     if (may_add ? proven.without(listed).empty() : listed == proven) return listed;
@@ -121,15 +155,17 @@ Result<OriginSet> prove_reexport(Context& context, const v1::CertificateIssue& e
               single.empty() ? "Leave the origin empty." : concat({"Set the origin to ", single, "."}));
 }
 
-/// Returns the origins of the goods, and draws the carats of a re-export from its sources.
+/// Returns the origins of the goods, and draws the imported carats from their sources.
 Result<OriginSet> prove_origins(Context& context, const v1::CertificateIssue& event) {
   TRY_ASSIGN(OriginSet stated, stated_origins(event));
-  if (!is_past_reexport(context, event)) TRY(require_no_embargo(context, stated, origin_field(event)));
-  if (event.basis() == v1::BASIS_REEXPORT) return prove_reexport(context, event, stated);
-  if (event.basis() != v1::BASIS_PRODUCTION)
+  if (!is_from_past(context, event)) TRY(require_no_embargo(context, stated, origin_field(event)));
+  if (event.basis() != v1::BASIS_PRODUCTION && event.basis() != v1::BASIS_REEXPORT)
     return fail(Reason::ORIGIN_NOT_PROVEN, "basis", "the basis is missing or invalid",
                 "Set it to production or reexport.");
-  TRY(prove_production(context, event, stated));
+  TRY(check_parts(event.basis(), parts_of(event), stated));
+  if (event.basis() == v1::BASIS_REEXPORT) return prove_reexport(context, event, stated);
+  TRY(is_mixed_production(event) ? prove_mixed_production(context, event, stated)
+                                 : prove_production(context, event, stated));
   return stated;
 }
 
@@ -148,6 +184,8 @@ v1::CertificateRecord record_of(const Context& context, const v1::CertificateIss
   *record.mutable_hs_lines() = event.hs_lines();
   *record.mutable_sources() = event.sources();
   record.set_allocated(event.allocated());
+  record.set_mined_centicarats(event.mined_centicarats());
+  record.set_mined_origin(event.mined_origin());
   record.set_issue_day(event.issue_day());
   record.set_expiry_day(event.expiry_day());
   record.set_exporter_trader(event.exporter_trader());
@@ -206,22 +244,14 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   TRY(check_number(context, event));
   const auto may_import = [&](const Context& at) { return check_importer(at, event.importer()); };
   if (const Result<void> allowed = may_import(context); !allowed)
-    if (!is_past_reexport(context, event) || !require_allowed_during(context, event.issue_day(), "", may_import))
+    if (!is_from_past(context, event) || !require_allowed_during(context, event.issue_day(), "", may_import))
       return allowed;
   TRY(require_declared_amounts(context, event.weight_centicarats(), event.value_cents(), event.parcels(),
                                event.hs_lines()));
-  const std::int32_t late_days =
-      event.late_cause().empty() ? 0 : late_entry_days(context, event.issue_day(), event.basis() == v1::BASIS_REEXPORT);
-  if (auto dates = require_dates(context, event.issue_day(), event.expiry_day(), late_days); !dates) {
-    const bool is_late = dates.error().field == "issue_day" && event.issue_day() < today(context);
-    if (is_late && late_days == 0)
-      dates.error().message.add_remedy(
-          "Correct the date or, to enter an older printed certificate, give the reason for the delay" +
-          in_field("late_cause") + ".");
-    return dates;
-  }
+  TRY(check_dates(context, event));
   TRY_ASSIGN(const OriginSet origins, prove_origins(context, event));
-  if (event.basis() == v1::BASIS_PRODUCTION) TRY(require_open_zone(context, context.signer.party(), event.zone()));
+  if (event.basis() == v1::BASIS_PRODUCTION && !is_from_past(context, event))
+    TRY(require_open_zone(context, context.signer.party(), event.zone()));
   TRY(require_registered_trader(context, context.signer.party(), event.exporter_trader(), "exporter_trader"));
   TRY(check_importing_trader(context, event.importer(), event.importer_trader()));
 
@@ -232,7 +262,7 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
     TRY(require_may_trade(then, record));
     return require_own_number(then, event.number());
   };
-  const bool is_barred_today = is_past_reexport(context, event) && !require_may_trade(context, record);
+  const bool is_barred_today = is_from_past(context, event) && !require_may_trade(context, record);
   TRY(is_barred_today ? require_allowed_during(context, event.issue_day(), "issue_day", may_issue)
                       : require_allowed_on_day(context, event.issue_day(), "issue_day", may_issue));
   await_coapproval_if_monitored(context, record);

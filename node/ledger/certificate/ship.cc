@@ -1,6 +1,7 @@
 #include "node/ledger/certificate/ship.h"
 
 #include <algorithm>
+#include <string>
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/dates.h"
@@ -32,6 +33,21 @@ Result<ShipDays> possible_ship_days(const Context& context, const v1::Certificat
   return ShipDays{first.issue_day(), first.expiry_day()};
 }
 
+Result<bool> is_overdue_production(const Context& context, const v1::CertificateRecord& certificate) {
+  if (!context.has(RulesFeature::kProductionAtAnyAge) || certificate.basis() != v1::BASIS_PRODUCTION) return false;
+  std::int32_t day = certificate.issue_day();
+  if (certificate.shipped_ms() != 0) day = std::min(day, day_of_shipment(certificate));
+  TimeMs entered{certificate.issued_ms()};
+  if (!certificate.replaces().empty()) {
+    TRY_ASSIGN(const v1::CertificateRecord first, first_certificate_of(context, certificate));
+    day = std::min(day, first.issue_day());
+    entered = TimeMs{first.issued_ms()};
+  }
+  const std::int32_t slack = context.network.parameters().issue_date_slack_days();
+  return day_of(entered) - day > std::max(slack, late_entry_period(context)) &&
+         !is_before_joining(context, certificate.exporter(), day);
+}
+
 Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certificate,
                             const v1::CertificateShip& event, bool is_correction) {
   if (certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL)
@@ -41,6 +57,13 @@ Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certi
                 "Ask one of the experts named in the measure to approve the export. If approval was denied, void the "
                 "certificate.");
   TRY(require_state(context, certificate));
+  TRY_ASSIGN(const bool is_overdue, is_overdue_production(context, certificate));
+  if (is_overdue && !is_correction)
+    return fail(
+        Reason::BAD_DATES, "number",
+        concat({"this production was entered more than ", std::to_string(late_entry_period(context)),
+                " days after its issue, so its shipment needs a second key"}),
+        "Enter the date of shipment and the seals as a correction" + by_correction("correct.certificate") + ".");
   const bool may_be_any_age = is_correction || certificate.corrections() > 0 ||
                               (certificate.basis() == v1::BASIS_REEXPORT && !certificate.late_cause().empty());
   TRY_ASSIGN(const ShipDays days, possible_ship_days(context, certificate));

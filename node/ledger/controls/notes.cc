@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/controls/licences.h"
@@ -245,11 +246,11 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
                 "A certificate can have only one export note.");
   TRY_ASSIGN(const auto carats, draw_notes(context, event.sources()));
   TRY(require_from_open_areas(context, event.sources()));
-  if (carats != certificate.weight_centicarats())
-    return fail(
-        Reason::SOURCES_NOT_EQUAL, "sources",
-        concat({"the weights taken from the production or purchase notes add up to ", format_hundredths(carats),
-                " ct, but the certificate's weight is ", format_hundredths(certificate.weight_centicarats()), " ct"}));
+  if (carats != mined_weight(certificate))
+    return fail(Reason::SOURCES_NOT_EQUAL, "sources",
+                concat({"the weights taken from the production or purchase notes add up to ", format_hundredths(carats),
+                        " ct, but the certificate's ", is_mixed_production(certificate) ? "mined part" : "weight",
+                        " is ", format_hundredths(mined_weight(certificate)), " ct"}));
   v1::ExportNoteRecord note;
   note.set_number(event.number());
   *note.mutable_sources() = event.sources();

@@ -1,14 +1,18 @@
 #include "node/ledger/corrections/advice.h"
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "kimberlite/v1/corrections.pb.h"
+#include "node/ledger/certificate/dates.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/steps.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/corrections/proposals.h"
 #include "node/ledger/corrections/signatures.h"
+#include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
 
 namespace kimberlite::ledger {
@@ -103,10 +107,26 @@ Remedy advice_on_restriction(const Context& context, const EventContent& event, 
            by_correction("correct.certificate") + ", which the importer or a motion must also sign. " +
            advice_on_barred_departure(context, event);
   const auto* issue = dynamic_cast<const v1::CertificateIssue*>(event.message);
-  if (issue == nullptr || issue->basis() != v1::BASIS_REEXPORT || !issue->late_cause().empty()) return {};
+  if (issue == nullptr || !may_be_of_any_age(context, issue->basis()) || !issue->late_cause().empty()) return {};
   return "The goods may not leave until it is lifted. If they left before it began, give the true issue date and the "
          "reason for the delay" +
          in_field("late_cause") + ".";
+}
+
+/// Returns true if the refused certificate seems to cover both the signer's own production and imported goods.
+bool mixes_own_and_imported(const Context& context, const v1::CertificateIssue& issue, const Error& error) {
+  OriginSet origins = listed_origins(issue);
+  if (!issue.origin().empty()) origins.known.insert(issue.origin());
+  const bool names_own = std::ranges::any_of(origins.known, [&](const std::string& origin) {
+    return territory_holder(context, origin) == context.signer.party();
+  });
+  if (issue.basis() == v1::BASIS_PRODUCTION)
+    return error.reason == Reason::ORIGIN_NOT_PROVEN && !is_mixed_production(issue) &&
+           (!issue.sources().empty() || issue.allocated() || (names_own && origins.single().empty()));
+  if (error.reason == Reason::SOURCES_NOT_EQUAL) return names_own;
+  return error.reason == Reason::SOURCE_UNKNOWN && std::ranges::any_of(issue.sources(), [&](const v1::Source& source) {
+           return context.transaction.contains(key_of<v1::TradeNoteRecord>(source.number()));
+         });
 }
 
 Remedy correction_advice(const Context& context, const EventContent& event, const Error& error) {
@@ -116,6 +136,9 @@ Remedy correction_advice(const Context& context, const EventContent& event, cons
       reason == Reason::IMPORTER_EMBARGOED || reason == Reason::ZONE_NOT_ALLOWED ||
       (reason == Reason::IMPORTER_NOT_PARTICIPANT && name == "cert.ship"))
     return advice_on_restriction(context, event, error.field);
+  if (const auto* issue = dynamic_cast<const v1::CertificateIssue*>(event.message);
+      issue != nullptr && mixes_own_and_imported(context, *issue, error))
+    return advice_on_mixing(context.rules_version);
   if (const auto* receipt = dynamic_cast<const v1::CorrectReceipt*>(event.message);
       receipt != nullptr && receipt->keep_totals() && receipt->parcels() == 0 && error.field == "parcels")
     return "If the delivery was only part of a parcel, give 1. The receipt's total does not change.";
@@ -123,6 +146,9 @@ Remedy correction_advice(const Context& context, const EventContent& event, cons
   if (name == "correct.undo" && (error.field == "sources" || error.field == "notes"))
     return concat({"To give it other ", error.field, ", change the details"}) + by_correction("correct.certificate") +
            " and revive the certificate in the same step" + in_field("revive") + ".";
+  if (name == "correct.certificate" && reason == Reason::ORIGIN_NOT_PROVEN &&
+      (error.field == "sources" || error.field == "allocated"))
+    return advice_on_mixing(context.rules_version);
   if (name.starts_with("correct.")) return {};
   if (reason == Reason::SOURCE_OVERDRAWN && !proposes_correction(*event.message))
     return "If the source's own weight is wrong, correct it first" +

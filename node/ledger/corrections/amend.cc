@@ -6,6 +6,7 @@
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/issue.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/ship.h"
@@ -32,13 +33,15 @@ Result<void> refuse_field(std::string_view field, std::string_view kind) {
               "Omit it.");
 }
 
-Result<void> check_applicable_fields(const v1::CertificateRecord& certificate, const v1::CorrectCertificate& event) {
+Result<void> check_applicable_fields(const Context& context, const v1::CertificateRecord& certificate,
+                                     const v1::CorrectCertificate& event) {
   const bool is_recorded = !certificate.printed_number().empty();
   const bool is_production = certificate.basis() == v1::BASIS_PRODUCTION;
   const char* issued = is_production ? "a certificate for production" : "a re-export";
   const char* kind = is_recorded ? "a certificate that was recorded from paper" : issued;
-  if (certificate.basis() != v1::BASIS_REEXPORT && !event.sources().empty()) return refuse_field("sources", kind);
-  if (certificate.basis() != v1::BASIS_REEXPORT && event.allocated()) return refuse_field("allocated", kind);
+  const bool may_have_sources = is_production ? context.has(RulesFeature::kMixedProduction) : !is_recorded;
+  if (!may_have_sources && !event.sources().empty()) return refuse_field("sources", kind);
+  if (!may_have_sources && event.allocated()) return refuse_field("allocated", kind);
   if (!is_production && !event.notes().empty()) return refuse_field("notes", kind);
   if (!is_recorded) return event.scan_digest().empty() ? Result<void>() : refuse_field("scan_digest", kind);
   if (event.importer() != certificate.importer()) return refuse_field("importer", kind);
@@ -86,7 +89,7 @@ Result<void> check_day_outside_lost_validity(const Context& context, const v1::C
   then.now = TimeMs{lost.issued_ms()};
   const v1::Parameters& parameters = context.network.parameters();
   const std::int32_t slack = parameters.issue_date_slack_days();
-  const std::int32_t late_days = std::max(slack, late_entry_days(then, day, lost.basis() == v1::BASIS_REEXPORT));
+  const std::int32_t late_days = std::max(slack, late_entry_days(then, day, lost.basis()));
   if (day >= today(then) - late_days && day <= today(then) + slack + parameters.validity_days()) return {};
   return fail(Reason::BAD_DATES, "ship_day",
               concat({"the lost certificate was entered on ", format_date(today(then)),
@@ -181,19 +184,22 @@ Result<void> CertificateChange::amend_provenance(const v1::CorrectCertificate& e
   OriginSet origins = listed_origins(event);
   if (origins.empty()) origins.has_unknown = true;
   if (origins != origins_of(before_)) set_origins(after_, origins);
+  TRY(check_parts(after_.basis(), parts_of(event), origins));
   *after_.mutable_sources() = event.sources();
   after_.set_allocated(event.allocated());
+  after_.set_mined_centicarats(event.mined_centicarats());
+  after_.set_mined_origin(event.mined_origin());
   after_.set_zone(event.zone());
   if (after_.basis() != v1::BASIS_PRODUCTION) return {};
 
-  const OriginSet added = origins.without(origins_of(before_));
+  const OriginSet added = mined_origins(after_).without(mined_origins(before_));
   const auto is_foreign = [&](const std::string& origin) {
     return territory_holder(at_entry(), origin) != before_.exporter();
   };
   if (added.has_unknown || std::ranges::any_of(added.known, is_foreign))
-    return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
-                concat({"a certificate for production can name only territories of ", before_.exporter(),
-                        ", but the origins are ", origins.to_string()}),
+    return fail(Reason::ORIGIN_NOT_PROVEN, is_mixed_production(after_) ? "mined_origin" : "origins",
+                concat({"the goods that ", before_.exporter(), " mined can come only from its own territories, ",
+                        "but are stated to come from ", mined_origins(after_).to_string()}),
                 "Check the origins.");
   // Stones must not leave a closed area on paper either.
   if (!before_.zone().empty() && event.zone() != before_.zone())
@@ -227,9 +233,8 @@ Result<void> CertificateChange::amend_issued_dates(const v1::CorrectCertificate&
       after_.issue_day() != before_.issue_day() || after_.expiry_day() != before_.expiry_day();
   const Context then = at_entry();
   if (has_new_validity)
-    if (const auto dates =
-            require_dates(then, after_.issue_day(), after_.expiry_day(),
-                          late_entry_days(then, after_.issue_day(), after_.basis() == v1::BASIS_REEXPORT));
+    if (const auto dates = require_dates(then, after_.issue_day(), after_.expiry_day(),
+                                         late_entry_days(then, after_.issue_day(), after_.basis()));
         !dates)
       return fail(dates.error().reason, dates.error().field,
                   dates.error().message.prefixed("as of the day on which the certificate was entered, "));
@@ -274,7 +279,7 @@ Result<void> CertificateChange::amend(const v1::CorrectCertificate& event) {
   if (event.revive() && holds_its_sources(after_)) return refuse_field("revive", "a certificate that is in use");
   if (event.revive()) TRY(undo(steps_of(after_).back().kind));
   TRY(require_amendable(after_));
-  TRY(check_applicable_fields(after_, event));
+  TRY(check_applicable_fields(context_, after_, event));
   is_amended_ = true;
   TRY(redirect(event.importer()));
   TRY(amend_amounts(event));

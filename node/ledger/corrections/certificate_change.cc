@@ -9,6 +9,7 @@
 #include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/issue.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/ship.h"
@@ -46,6 +47,12 @@ bool has_same_receipt(const v1::CertificateRecord& a, const v1::CertificateRecor
          std::ranges::equal(a.received_values(), b.received_values(), is_same_value);
 }
 
+/// An undone shipment has no date, which is not a new one.
+bool has_same_dates(const v1::CertificateRecord& before, const v1::CertificateRecord& after) {
+  return before.issue_day() == after.issue_day() && before.expiry_day() == after.expiry_day() &&
+         (before.ship_day() == after.ship_day() || after.shipped_ms() == 0);
+}
+
 Result<void> require_unrestricted(const Context& context, const v1::CertificateRecord& goods) {
   TRY(require_may_trade(context, goods));
   return require_from_open_areas(context, goods);
@@ -81,7 +88,8 @@ bool CertificateChange::revives() const {
 }
 
 bool CertificateChange::adds_carats() const {
-  return revives() || after_.weight_centicarats() > before_.weight_centicarats();
+  return revives() || after_.weight_centicarats() > before_.weight_centicarats() ||
+         mined_weight(after_) > mined_weight(before_);
 }
 
 std::string CertificateChange::actor(Side side) const {
@@ -125,7 +133,7 @@ void CertificateChange::remove_lines_of(std::string_view event_name) {
 }
 
 Result<bool> CertificateChange::move_sources() {
-  if (after_.basis() != v1::BASIS_REEXPORT) return false;
+  if (sourced_weight(before_) == 0 && sourced_weight(after_) == 0) return false;
   TRY_ASSIGN(const bool takes_more, redraw_sources(context_, before_, after_));
   if (!is_amended_ && !revives()) return takes_more;
   TRY_ASSIGN(const OriginSet origins, current_source_origins(context_, after_));
@@ -133,7 +141,7 @@ Result<bool> CertificateChange::move_sources() {
   if (lacking.empty()) return takes_more;
   // Only an amendment can add them, because the printed certificate must state every origin.
   return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
-              concat({"a re-export must name all origins of its sources, but the list lacks ", lacking.to_string()}),
+              concat({"a certificate must name all origins of its sources, but the list lacks ", lacking.to_string()}),
               is_amended_ ? "Add that to the origins, or correct the source first."
                           : "Add that to the origins" + by_correction("correct.certificate") +
                                 " and revive the certificate in the same step" + in_field("revive") + ".");
@@ -143,8 +151,7 @@ Result<bool> CertificateChange::move_notes() {
   if (after_.basis() != v1::BASIS_PRODUCTION) return false;
   std::optional<v1::ExportNoteRecord> note = find_export_note(context_.transaction, before_);
   if (!note && new_notes_.empty()) {
-    if (after_.shipped_ms() == 0 || after_.weight_centicarats() <= before_.weight_centicarats() ||
-        require_notes(context_, after_))
+    if (after_.shipped_ms() == 0 || mined_weight(after_) <= mined_weight(before_) || require_notes(context_, after_))
       return false;
     return fail(Reason::NOT_FOUND, "notes",
                 concat({after_.exporter(), " now requires an export note, so a higher weight needs one"}),
@@ -158,14 +165,12 @@ Result<bool> CertificateChange::move_notes() {
   *change_.record.mutable_before()->mutable_notes() = held;
   *change_.record.mutable_after()->mutable_notes() = held;
   const bool holds = holds_its_sources(after_);
-  if (holds == holds_its_sources(before_) && new_notes_.empty() &&
-      after_.weight_centicarats() == before_.weight_centicarats())
+  if (holds == holds_its_sources(before_) && new_notes_.empty() && mined_weight(after_) == mined_weight(before_))
     return false;
 
   if (!new_notes_.empty()) *note->mutable_sources() = new_notes_;
   const NoteDraws wanted = holds ? note->sources() : NoteDraws();
-  const Result<bool> takes_more =
-      redraw_notes(context_, held, wanted, holds ? after_.weight_centicarats() : 0, adds_carats());
+  const Result<bool> takes_more = redraw_notes(context_, held, wanted, holds ? mined_weight(after_) : 0, adds_carats());
   if (!takes_more) return fail(takes_more.error().reason, "notes", takes_more.error().message);
   note->set_released_ms(holds ? 0 : context_.now.value);
   context_.transaction.store(key_of<v1::ExportNoteRecord>(note->number()), *note);
@@ -202,8 +207,7 @@ Result<void> CertificateChange::settle_receipt() {
     // Admitting a banned origin must not make a correction fail that would pass without it.
     v1::CertificateRecord as_declared = after_;
     set_origins(as_declared, origins_of(before_));
-    if (after_.basis() == v1::BASIS_REEXPORT || !require_no_ban(context_, as_declared))
-      TRY(require_no_ban(context_, after_));
+    if (sourced_weight(after_) != 0 || !require_no_ban(context_, as_declared)) TRY(require_no_ban(context_, after_));
   }
   if (has_new_weight || after_.parcels() != before_.parcels() ||
       after_.received_parcels() != before_.received_parcels())
@@ -222,7 +226,8 @@ Result<void> CertificateChange::check_past_measures(const v1::CertificateRecord&
                   "these goods could not be exported today, so a replacement cannot be extended",
                   "Keep its expiry date.");
   // These need not have passed the measures of the day on which they were entered.
-  const bool is_from_past = is_recorded() || (after_.basis() == v1::BASIS_REEXPORT && !after_.late_cause().empty());
+  const bool is_from_past =
+      is_recorded() || (may_be_of_any_age(context_, after_.basis()) && !after_.late_cause().empty());
   const bool moves_admission = after_.shipped_ms() != 0 && after_.ship_day() != before_.ship_day() &&
                                left_against_restriction(context_, before_).value_or(true);
   Result<void> allowed;
@@ -367,7 +372,39 @@ void CertificateChange::need_expert() {
     return;
   const auto measure = measure_needing_approval(context_, actor(Side::kExporter));
   const auto& experts = measure ? measure->approvers() : after_.approvers();
-  if (measure || !experts.empty()) change_.needed.push_back({v1::SIGNER_ROLE_EXPERT, {experts.begin(), experts.end()}});
+  if (measure || !experts.empty()) need_one_of(experts);
+}
+
+void CertificateChange::need_one_of(const google::protobuf::RepeatedPtrField<std::string>& experts) {
+  const auto is_same = [&](const NeededSignature& needed) {
+    return needed.role == v1::SIGNER_ROLE_EXPERT && std::ranges::equal(needed.parties, experts);
+  };
+  if (std::ranges::none_of(change_.needed, is_same))
+    change_.needed.push_back({v1::SIGNER_ROLE_EXPERT, {experts.begin(), experts.end()}});
+}
+
+Result<void> CertificateChange::need_witnesses_if_overdue() {
+  TRY_ASSIGN(const bool is_overdue, is_overdue_production(context_, after_));
+  if (!is_overdue) return {};
+  change_.passes_deadline = true;
+  const std::int32_t ship_day = after_.shipped_ms() != 0 ? day_of_shipment(after_) : after_.issue_day();
+  Context then = context_;
+  // The dates state no time of day, so a measure counts if it covered either end of the day.
+  for (const std::int64_t day : {after_.issue_day(), ship_day}) {
+    for (const std::int64_t at_ms : {day * kDayMs, ((day + 1) * kDayMs) - 1}) {
+      then.now = TimeMs{at_ms};
+      if (const auto measure = measure_needing_approval(then, actor(Side::kExporter)))
+        need_one_of(measure->approvers());
+    }
+  }
+  return {};
+}
+
+void CertificateChange::guard_imported_part(const OriginSet& removed) {
+  if (!is_mixed_production(before_)) return;
+  // This holds even if the mined part stays the same, because a second correction could then raise it.
+  change_.returns_stock = sourced_weight(after_) < sourced_weight(before_);
+  if (!require_no_embargo(context_, removed, "")) need_independent_party();
 }
 
 void CertificateChange::store() {
@@ -424,6 +461,8 @@ Result<void> CertificateChange::finish() {
 
   need_importer();
   if (widens) need_expert();
+  if (widens || shipment_ || !has_same_dates(before_, after_)) TRY(need_witnesses_if_overdue());
+  guard_imported_part(removed);
   removed_origins_.add(removed);
   if (is_recorded() && !is_in_use(before_)) removed_origins_.add(origins_dropped_by(context_, after_));
   note_removed_origins(context_, removed_origins_, after_, change_);

@@ -113,6 +113,12 @@ class CertificateChange {
   void settle_recording();
   void need_importer();
   void need_expert();
+  /// Adds the signature of one of `experts`, unless the same experts are asked already.
+  void need_one_of(const google::protobuf::RepeatedPtrField<std::string>& experts);
+  /// Asks for a second key, and for the experts of its own dates, if the result is overdue production.
+  Result<void> need_witnesses_if_overdue();
+  /// Asks for the signatures that keep imported goods from passing for the exporter's own.
+  void guard_imported_part(const OriginSet& removed);
   void store();
 
   Context& context_;

@@ -31,6 +31,7 @@ struct Change {
   v1::CorrectionRecord record;
   std::vector<NeededSignature> needed;
   bool passes_deadline{};  ///< True if it enters something for which the time limit has passed.
+  bool returns_stock{};    ///< True if it gives imported carats of production back to their sources.
 };
 
 /// Lists `origins` as those that the correction removes from the certificate.

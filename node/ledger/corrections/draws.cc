@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "node/ledger/certificate/duplicates.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/mines.h"
@@ -23,7 +24,7 @@ Result<void> require_total(std::int64_t total, std::int64_t weight, std::string_
   if (total == weight) return {};
   return fail(Reason::SOURCES_NOT_EQUAL, "sources",
               concat({"the weights taken from the ", what, " add up to ", format_hundredths(total),
-                      " ct, but the weight is ", format_hundredths(weight), " ct"}),
+                      " ct, but must cover ", format_hundredths(weight), " ct"}),
               concat({"Correct the ", what, " together with the weight."}));
 }
 
@@ -75,7 +76,7 @@ Result<bool> redraw_sources(Context& context, const v1::CertificateRecord& befor
       differences[source.number()] += source.weight_centicarats();
       total += source.weight_centicarats();
     }
-    TRY(require_total(total, after.weight_centicarats(), "sources"));
+    TRY(require_total(total, sourced_weight(after), "sources"));
   }
   TRY(search_for_cycle(context, before.number(), before, after.sources(), &v1::Source::number));
   bool takes_more = false;

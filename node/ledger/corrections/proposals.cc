@@ -144,7 +144,7 @@ Result<Change> make_as_proposer(const Context& context, Transaction& transaction
   trim_copy(*record.mutable_after());
   record.set_late(change.passes_deadline ||
                   record.proposed_ms() - record.entered_ms() > late_entry_period(context) * kDayMs);
-  if (record.late() || !record.removed_origins().empty())
+  if (record.late() || change.returns_stock || !record.removed_origins().empty())
     change.needed.insert(change.needed.begin(), {v1::SIGNER_ROLE_SECOND_KEY, {record.participant()}});
   list_missing_signatures(context, change.needed, record);
   return change;

@@ -25,6 +25,8 @@ v1::CorrectCertificate restatement_of(const v1::CertificateRecord& certificate) 
   *event.mutable_hs_lines() = certificate.hs_lines();
   *event.mutable_sources() = certificate.sources();
   event.set_allocated(certificate.allocated());
+  event.set_mined_centicarats(certificate.mined_centicarats());
+  event.set_mined_origin(certificate.mined_origin());
   *event.mutable_seals() = certificate.seals();
   const OriginSet origins = origins_of(certificate);
   event.mutable_origins()->Assign(origins.known.begin(), origins.known.end());
