@@ -228,7 +228,7 @@ void print_shares(std::ostream& out, const QueryResult& shares) {
   if (has_group) out << "\nOrigins that are joined by \"or\" were declared together, without their weights.\n";
   if (has_trace_cells(shares, "allocated_centicarats"))
     out << "\nAllocated sources only balance a country's stock. The stones may come from other lots, so they are\n"
-           "counted under all origins that their re-export declares, and are not traced to a mine.\n";
+           "counted under all origins that their certificate declares, and are not traced to a mine.\n";
   if (is_incomplete)
     out << "\nSome sources are not traced, because you may not read them or because the certificate has too many "
            "ancestors.\nThey are counted under all origins of the certificate that drew on them.\n";

@@ -67,6 +67,8 @@ std::string describe_step(const Step& step) {
     return absl::StrCat(note.kind, " under the ", note.licence_kind, " licence ", note.licence,
                         goods.zone.empty() ? "" : " in ", goods.zone,
                         note.licence_revoked.empty() ? "" : ", LICENCE REVOKED");
+  if (step.is_mined_part)
+    return absl::StrCat("its mined part, origin ", goods.origins, goods.zone.empty() ? "" : ", zone ", goods.zone);
   const std::string origin = step.is_entry || goods.has_allocated_sources
                                  ? absl::StrCat(", origin ", absl::StrReplaceAll(goods.origins, {{"; ", " or "}}))
                                  : "";

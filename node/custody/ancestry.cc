@@ -45,7 +45,7 @@ class AncestryReader {
         if (requested.insert(name).second) next.push_back(name);
       draw_count_ += goods.sources.size();
       certificates_.emplace(goods.name, steps_.size());
-      const bool is_entry = goods.sources.empty();
+      const bool is_entry = goods.sources.empty() && goods.mined_centicarats == 0;
       steps_.push_back({.goods = std::move(goods), .is_entry = is_entry});
       return !is_full();
     };
@@ -56,6 +56,7 @@ class AncestryReader {
 
   void link_certificates() {
     for (std::size_t index = 0, count = steps_.size(); index < count; ++index) {
+      if (steps_[index].goods.mined_centicarats != 0 && steps_[index].goods.replaced_by.empty()) link_mined_part(index);
       std::optional<std::size_t> not_traced;
       for (const auto& [name, centicarats] : std::exchange(steps_[index].goods.sources, {})) {
         const auto found = certificates_.find(name);
@@ -67,6 +68,22 @@ class AncestryReader {
         steps_[index].draws.push_back({found == certificates_.end() ? *not_traced : found->second, centicarats});
       }
     }
+  }
+
+  /// The zone and the export note describe only the mined part, so they pass to its step.
+  void link_mined_part(std::size_t index) {
+    Goods& certificate = steps_[index].goods;
+    Goods mined{.name = certificate.name,
+                .origins = certificate.mined_origin,
+                .vouched_by = certificate.vouched_by,
+                .weight_centicarats = certificate.mined_centicarats,
+                .is_production = true,
+                .zone = std::exchange(certificate.zone, {}),
+                .replaces = certificate.replaces,
+                .exporter = certificate.exporter};
+    steps_[index].draws.push_back({steps_.size(), mined.weight_centicarats});
+    steps_.push_back({.goods = std::move(mined), .is_entry = true, .is_mined_part = true});
+    ++draw_count_;
   }
 
   /// Adds draws on notes to a step. Notes that are new to the ancestry are appended, and are read later.
@@ -135,23 +152,27 @@ Result<void> divide_among_sources(Ancestry& steps) {
   const std::vector<std::int64_t> taken = taken_centicarats(steps);
   for (const std::size_t index : std::views::reverse(*order)) {
     Step& step = steps[index];
+    const auto is_allocation = [&](const Step::Draw& draw) {
+      return step.goods.has_allocated_sources && !steps[draw.source].is_mined_part;
+    };
     std::int64_t total = 0;
+    std::int64_t tracked_total = 0;
     for (const Step::Draw& draw : step.draws) {
       const std::optional<std::int64_t> sum = checked_add(total, draw.centicarats);
       if (!sum || draw.centicarats <= 0) return impossible_chain(step.goods.name);
       total = *sum;
+      if (!is_allocation(draw)) tracked_total += draw.centicarats;
     }
     const std::int64_t whole =
         step.goods.replaced_by.empty() ? held_centicarats(step.goods.weight_centicarats, total, taken[index]) : total;
-    const bool ends_tracking = step.draws.empty() || step.goods.has_allocated_sources;
-    step.uncovered = ends_tracking ? step.tracked : fraction_of(step.tracked, whole - total, whole);
+    step.uncovered = tracked_total == 0 ? step.tracked : fraction_of(step.tracked, whole - tracked_total, whole);
     for (Step::Draw& draw : step.draws) {
       draw.share = fraction_of(step.share, draw.centicarats, whole);
-      draw.is_allocated = step.goods.has_allocated_sources || step.is_beyond_allocation;
+      draw.is_allocated = is_allocation(draw) || step.is_beyond_allocation;
       Step& source = steps[draw.source];
       source.share += draw.share;
       if (draw.is_allocated) source.is_beyond_allocation = true;
-      if (!ends_tracking)
+      if (!is_allocation(draw))
         source.tracked += draw.is_allocated ? fraction_of(step.tracked, draw.centicarats, whole) : draw.share;
     }
   }

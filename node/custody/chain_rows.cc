@@ -14,6 +14,7 @@ using boost::json::value;
 
 std::string kind_of_step(const Step& step) {
   if (step.note_depth > 0) return step.note.kind;
+  if (step.is_mined_part) return "mined_part";
   if (step.goods.vouched_by == kNotTraced) return std::string(kNotTraced);
   return step.goods.state.empty() ? "lot" : "certificate";
 }

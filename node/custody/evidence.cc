@@ -28,7 +28,7 @@ constexpr std::size_t kFormatOffset = 2;
 constexpr ChainLimits kWholeChain{std::numeric_limits<std::size_t>::max(), std::numeric_limits<std::size_t>::max()};
 
 bool is_known_evidence_format(std::string_view format) {
-  return format == kEvidenceFormat1 || format == kEvidenceFormat2;
+  return format == kEvidenceFormat1 || format == kEvidenceFormat2 || format == kEvidenceFormat3;
 }
 
 /// Returns the index of a step whose re-exports are not all listed, or nullopt if there is none.
@@ -72,7 +72,7 @@ Result<void> parse_evidence(std::string_view file, v1::CustodyEvidence& evidence
   const std::string_view format = file.substr(std::min(file.size(), kFormatOffset), kEvidenceFormat1.size());
   if (format.starts_with(kEvidenceFormatFamily) && format.size() == kEvidenceFormat1.size() &&
       !is_known_evidence_format(format))
-    return fail(Reason::FIELD_OUT_OF_RANGE, "format", "this release supports only formats 1 and 2 of evidence files",
+    return fail(Reason::FIELD_OUT_OF_RANGE, "format", "this release supports only formats 1 to 3 of evidence files",
                 "Use a release that supports this file's format, or fetch the evidence again.");
   const StrictLimits limits{.text_bytes_max = kNoteBytesMax,
                             .repeated_max = std::max<std::size_t>(kEvidenceRecordsMax, kEpochLinksMax)};
@@ -224,6 +224,7 @@ std::vector<std::string> VerifiedEvidence::assessed_keys() const {
   std::set<std::string> listed;
   for (const std::vector<Step>* steps : {&ancestry, &reexports.steps})
     for (const Step& step : *steps) {
+      if (step.is_mined_part) continue;
       std::string key = step.note_depth > 0        ? ledger::key_of<v1::LicenceRecord>(step.note.licence)
                         : step.goods.state.empty() ? ledger::key_of<v1::LotRecord>(step.goods.name)
                                                    : ledger::key_of<v1::CertificateRecord>(step.goods.name);

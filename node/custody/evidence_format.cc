@@ -21,20 +21,23 @@ namespace {
 using google::protobuf::FieldDescriptor;
 using google::protobuf::Message;
 
-/// The newest rules version whose fields the verifiers of format 1 know.
-constexpr std::uint32_t kRulesOfFormat1 = 4;
+/// The first rules versions whose fields need the formats 2 and 3.
+constexpr std::uint32_t kRulesOfFormat2 = 5;
+constexpr std::uint32_t kRulesOfFormat3 = 6;
 
-/// A new field needs format 2 unless it is exempted here.
-bool field_needs_format_2(const FieldDescriptor& field) {
+/// Returns the rules version that a verifier must know to read the field, which is the field's own unless it is
+/// exempted here.
+std::uint32_t rules_needed_for(const FieldDescriptor& field) {
   // A record keeps its queue after a proposal was withdrawn, and every new licence has its time of entry.
-  if (field.message_type() == v1::CorrectionQueue::descriptor()) return false;
+  if (field.message_type() == v1::CorrectionQueue::descriptor()) return kFirstRulesVersion;
   if (field.containing_type() == v1::LicenceRecord::descriptor() &&
       field.number() == v1::LicenceRecord::kGrantedMsFieldNumber)
-    return false;
-  return field.message_type() == v1::PendingCorrection::descriptor() || field_option(field).since() > kRulesOfFormat1;
+    return kFirstRulesVersion;
+  return field.message_type() == v1::PendingCorrection::descriptor() ? kRulesOfFormat2 : field_option(field).since();
 }
 
-bool has_field_of_format_2(const Message& record) {
+std::uint32_t rules_needed_for(const Message& record) {
+  std::uint32_t needed = kFirstRulesVersion;
   std::vector<const Message*> parts{&record};
   while (!parts.empty()) {
     const Message& part = *parts.back();
@@ -43,7 +46,7 @@ bool has_field_of_format_2(const Message& record) {
     std::vector<const FieldDescriptor*> fields;
     reflection.ListFields(part, &fields);
     for (const FieldDescriptor* field : fields) {
-      if (field_needs_format_2(*field)) return true;
+      needed = std::max(needed, rules_needed_for(*field));
       if (field->message_type() == nullptr) continue;
       if (!field->is_repeated()) {
         parts.push_back(&reflection.GetMessage(part, field));
@@ -53,7 +56,7 @@ bool has_field_of_format_2(const Message& record) {
         parts.push_back(&reflection.GetRepeatedMessage(part, field, index));
     }
   }
-  return false;
+  return needed;
 }
 
 /// Returns true if the trader's weight is 0.01 ct from another, which only the minimum tolerance may allow.
@@ -66,17 +69,17 @@ bool reports_least_difference(const v1::CertificateRecord& certificate) {
 }
 
 struct FormatFacts {
-  bool has_new_field{};
+  std::uint32_t needed_rules = kFirstRulesVersion;
   bool has_minimum_tolerance{};
   bool has_least_difference{};
 
   void add(const std::string& key, const std::string& value) {
     const RecordKind* kind = record_kind_of_key(key);
-    if (has_new_field || kind == nullptr) return;
+    if (needed_rules >= kRulesOfFormat3 || kind == nullptr) return;
     const std::unique_ptr<Message> record(
         google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind->type)->New());
     if (!record->ParseFromString(value)) return;
-    has_new_field = has_field_of_format_2(*record);
+    needed_rules = std::max(needed_rules, rules_needed_for(*record));
     if (const auto* network = dynamic_cast<const v1::NetworkRecord*>(record.get()))
       has_minimum_tolerance = has_feature(network->rules().number(), RulesFeature::kMinimumTolerance);
     if (const auto* certificate = dynamic_cast<const v1::CertificateRecord*>(record.get()))
@@ -91,8 +94,9 @@ std::string_view required_format(const v1::CustodyEvidence& evidence) {
   facts.add(evidence.certificate().key(), evidence.certificate().value());
   for (const auto* records : {&evidence.records(), &evidence.certificate().related()})
     for (const v1::ProvenRecord& record : *records) facts.add(record.key(), record.value());
-  return facts.has_new_field || (facts.has_minimum_tolerance && facts.has_least_difference) ? kEvidenceFormat2
-                                                                                            : kEvidenceFormat1;
+  if (facts.needed_rules >= kRulesOfFormat3) return kEvidenceFormat3;
+  const bool needs_tolerance = facts.has_minimum_tolerance && facts.has_least_difference;
+  return facts.needed_rules == kRulesOfFormat2 || needs_tolerance ? kEvidenceFormat2 : kEvidenceFormat1;
 }
 
 }  // namespace kimberlite::custody

@@ -135,11 +135,11 @@ Result<void> visit_mixtures(const TradeGraph& graph, const std::vector<std::uint
   std::size_t multiplications = 0;
   for (const std::size_t index : *order) {
     if (kept[index].is_negligible || (!is_wanted[index] && kept[index].open_draws == 0)) continue;
-    const bool is_allocation = graph.records[index].is_allocation;
     KeptMixture& own = kept[index];
     prefetch_sources(graph, kept, index + 1);
     for (const TradeGraph::Draw& draw : graph.draws_of(index)) {
       KeptMixture& source = kept[draw.source];
+      const bool is_allocation = graph.records[index].is_allocation && !graph.records[draw.source].is_mined_part;
       if (!source.is_negligible) drawn.add_draw(mixture_of(draw.source, source.drawn), draw.centicarats, is_allocation);
       own.covered_centicarats = std::min(own.covered_centicarats + draw.centicarats, ledger::kWeightMaxCenticarats);
       multiplications += source.drawn.size();

@@ -47,6 +47,9 @@ struct Goods {
   std::string motion = {};
   std::string cause = {};
   std::string ban_exception = {};  ///< Why the importer accepted the goods despite its ban.
+  /// Set only for production that is mixed with imported goods: the part that the exporter mined, and where.
+  std::int64_t mined_centicarats{};
+  std::string mined_origin = {};
 
   [[nodiscard]] std::int64_t used_centicarats() const { return drawn_centicarats + written_off_centicarats; }
   [[nodiscard]] std::int64_t left_centicarats() const { return stocked_centicarats - used_centicarats(); }

@@ -84,7 +84,9 @@ Goods goods_of(const std::string& name, const v1::CertificateRecord& record) {
               .has_allocated_sources = record.allocated() && record.replaced_by().empty(),
               .written_off_centicarats = record.written_off_centicarats(),
               .stocked_centicarats = record.received_centicarats(),
-              .ban_exception = record.ban_exception()};
+              .ban_exception = record.ban_exception(),
+              .mined_centicarats = record.mined_centicarats(),
+              .mined_origin = record.mined_origin()};
   if (record.received_ms() != 0) goods.receipt_vouched_by = enum_text(facts::receipt_voucher(record));
   for (const v1::Source& source : record.sources())
     goods.sources.emplace_back(source.number(), source.weight_centicarats());

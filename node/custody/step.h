@@ -41,6 +41,9 @@ struct Step {
   /// True if carats entered international trade here: for production, a recorded certificate, a lot, and a source that
   /// is not traced. Such a source has the name and the origins of the certificate that drew on it.
   bool is_entry{};
+  /// True for the entry that stands for the mined part of mixed production. It has the name of its certificate, which
+  /// draws on it. That draw is never an allocation.
+  bool is_mined_part{};
   /// The sources of a re-export or purchase, the export note of production, or the successor of a replaced certificate.
   std::vector<Draw> draws = {};
   FineWeight share = 0;         ///< The part of the traced certificate's weight that moved through this record.

@@ -36,6 +36,7 @@ struct TradeGraph {
     std::uint32_t draw_count{};
     std::uint32_t label{};  ///< The number in `labels` that describes the carats which its draws do not cover.
     bool is_allocation{};
+    bool is_mined_part{};  ///< As in Step.
 
     [[nodiscard]] std::int64_t used_centicarats() const { return drawn_centicarats + written_off_centicarats; }
   };

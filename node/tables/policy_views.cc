@@ -311,7 +311,7 @@ constexpr TablePolicy kViewPolicies[] = {
     {"odd_corrections_due", kInternalTable, "number"},
     {"odd_corrections_due_counted", kInternalView},
     {"odd_departure", kInternalView},
-    {"odd_departures", kInternalTable, "exporter importer month basis certificates centicarats"},
+    {"odd_departures", kInternalTable, "exporter importer month basis certificates centicarats mined"},
     {"odd_departures_counted", kInternalView},
     {"odd_digit", kInternalView},
     {"odd_digits", kInternalTable, "exporter year certificates", "first_of_cents"},

@@ -30,6 +30,7 @@ const kindNames: Record<Step['kind'], TextKey> = {
   purchase: 'mining_purchase',
   production: 'mining_production',
   not_traced: 'chain_not_traced',
+  mined_part: 'chain_mined_part',
 };
 const licenceNames: Partial<Record<string, TextKey>> = {
   mine: 'chain_licence_mine',
@@ -52,13 +53,14 @@ function kindName(step: Step): string {
 
 /// Returns the name that identifies a step to the reader.
 export function stepName(step: Step): string {
+  if (step.kind === 'mined_part') return translate('chain_mined_part_of', {record: step.name});
   return step.kind === 'not_traced' ? kindName(step) : step.name;
 }
 
 /// Renders a step's name, as a link if the record has a page.
 export function stepLink(step: Step, {hasLinks}: ChainOptions): HTMLElement {
   const name = h('bdi', {}, stepName(step));
-  const path = step.kind === 'certificate' ? `/certificate/${step.name}` :
+  const path = step.kind === 'certificate' || step.kind === 'mined_part' ? `/certificate/${step.name}` :
       step.kind === 'lot' ? `/record/lot/${step.name}` :
                             `/record/trade-note/${step.name}`;
   return hasLinks && step.kind !== 'not_traced' ? h('a', {href: path}, name) : name;
@@ -117,9 +119,9 @@ function stockTexts({addition, banException, balance}: Step): string[] {
 
 /// Returns the few facts that fit into a step's box. The heading of its column already names its kind.
 export function summaryTexts(step: Step, names: Map<string, string>): string[] {
-  const place = step.exporter ?
-      whereText(step, names) :
-      [step.participant && placeName(step.participant, names), step.zone].filter(Boolean).join(' · ');
+  const party = step.participant ?? step.exporter;
+  const place = step.importer ? whereText(step, names) :
+                                [party && placeName(party, names), step.zone].filter(Boolean).join(' · ');
   // An origin that is the exporter itself is the usual case, and needs no line.
   const origin = step.origins?.join() === step.exporter ? '' : originText(step, names);
   return [place, origin, licenceText(step), holderText(step), ...stockTexts(step)].filter(Boolean);

@@ -82,6 +82,6 @@ export class IndexedChain {
 
   /// Returns true for a certificate that is known to have neither sources nor an export note.
   lacksMineRecord(step: Step): boolean {
-    return !this.hidesNotes && step.kind === 'certificate' && !this.covered.has(step.id);
+    return !this.hidesNotes && ['certificate', 'mined_part'].includes(step.kind) && !this.covered.has(step.id);
   }
 }

@@ -5,8 +5,9 @@
 export interface Step {
   /// The kind and the name, such as "certificate/BW-0002601". It is unique in the chain.
   id: string;
-  /// "not_traced" stands for the sources of the certificate `name` that the reader may not see.
-  kind: 'certificate'|'lot'|'purchase'|'production'|'not_traced';
+  /// "not_traced" stands for the sources of the certificate `name` that the reader may not see, and "mined_part"
+  /// for the goods that its exporter mined, if it also has sources.
+  kind: 'certificate'|'lot'|'purchase'|'production'|'not_traced'|'mined_part';
   name: string;
   side: 'source'|'subject'|'reexport';
   shareCenticarats: number;  ///< the part of the subject's goods that passed through this record

@@ -86,7 +86,9 @@ interface Vertex {
 
 const vertexOf = (goods: Goods): Vertex => ({facts: goods.facts, goods, edges: [], share: 0n});
 const idOf = ({facts}: Vertex) => `${facts.kind}/${facts.name}`;
-const isEntry = ({goods}: Vertex) => goods !== undefined && goods.sources.length === 0 && !goods.replacedBy;
+const isEntry = ({goods}: Vertex) =>
+    goods !== undefined && goods.sources.length === 0 && !goods.replacedBy && !goods.minedPart;
+const isMinedPart = ({facts}: Vertex) => facts.kind === 'mined_part';
 const drawnAlong = ({edges}: Vertex) => edges.reduce((sum, {centicarats = 0n}) => sum + centicarats, 0n);
 const largest = (...weights: bigint[]) => weights.reduce((most, weight) => weight > most ? weight : most);
 const baseOf = ({centicarats, usedCenticarats}: Goods) => largest(centicarats, usedCenticarats);
@@ -107,6 +109,23 @@ function exportNoteDraws(records: Records, entry: Goods): Draw[] {
   return isReleased ? [] : sources;
 }
 
+/// Returns the entry that stands for the mined part of a certificate.
+function minedPartOf({facts, replaces}: Goods, {centicarats, origin}: NonNullable<Goods['minedPart']>): Goods {
+  const {name, vouchedBy, exporter, zone} = facts;
+  return {
+    facts: {kind: 'mined_part', name, weightCenticarats: Number(centicarats), vouchedBy, exporter, zone},
+    centicarats,
+    drawnCenticarats: 0n,
+    usedCenticarats: 0n,
+    origins: [origin],
+    sources: [],
+    isProduction: true,
+    replaces,
+    replacesCorrected: false,
+    replacedBy: '',
+  };
+}
+
 /// Returns the subject and all its sources, with the subject first.
 function findSources(records: Records, subject: Goods): Vertex[] {
   const found = new Map([[subject.facts.name, vertexOf(subject)]]);
@@ -121,18 +140,22 @@ function findSources(records: Records, subject: Goods): Vertex[] {
   };
   const edgesOf = (draws: Draw[], named: (name: string) => Vertex) =>
       draws.map(({name, centicarats}) => ({far: named(name), centicarats}));
+  const minedParts: Vertex[] = [];
   // A Map's iterator also visits the entries that are added during the loop.
   for (const vertex of found.values()) {
     const goods = vertex.goods as Goods;
-    if (goods.replacedBy)
-      vertex.edges = [{far: goodsNamed(goods.replacedBy)}];
-    else if (goods.sources.length > 0)
-      vertex.edges = edgesOf(goods.sources, goodsNamed);
-    else if (goods.isProduction)
-      vertex.edges = edgesOf(exportNoteDraws(records, goods), noteNamed);
+    vertex.edges = goods.replacedBy ? [{far: goodsNamed(goods.replacedBy)}] : edgesOf(goods.sources, goodsNamed);
+    if (!goods.minedPart || goods.replacedBy) continue;
+    const far = vertexOf(minedPartOf(goods, goods.minedPart));
+    minedParts.push(far);
+    vertex.edges.unshift({far, centicarats: goods.minedPart.centicarats});
+    vertex.facts = {...goods.facts, zone: undefined};
   }
+  const sources = [...found.values(), ...minedParts];
+  for (const entry of sources.filter(isEntry))
+    if (entry.goods?.isProduction) entry.edges = edgesOf(exportNoteDraws(records, entry.goods), noteNamed);
   for (const note of notes.values()) note.edges = edgesOf(note.sources, noteNamed);
-  return [...found.values(), ...notes.values()];
+  return [...sources, ...notes.values()];
 }
 
 /// Returns `start` and all its re-exports, with `start` first. Throws if the file omits one.
@@ -184,7 +207,7 @@ function spread(
     for (const edge of vertex.edges) {
       const carried = (share = 0n) =>
           edge.centicarats === undefined ? share : fractionOf(share, edge.centicarats, whole);
-      const isAllocation = (side === 'source' ? vertex : edge.far).facts.hasAllocatedSources;
+      const isAllocation = (side === 'source' ? vertex : edge.far).facts.hasAllocatedSources && !isMinedPart(edge.far);
       if (isAllocation || vertex.isBeyondAllocation) edge.isAllocated = edge.far.isBeyondAllocation = true;
       if (!isAllocation) edge.far.tracked = (edge.far.tracked ?? 0n) + carried(vertex.tracked);
       edge.share = carried(vertex.share);
@@ -252,7 +275,8 @@ function sharesOf(subject: Goods, sources: Vertex[], heldBy: (vertex: Vertex) =>
   const ends = reached.flatMap((vertex) => {
     if (vertex.edges.length === 0) return [vertex];
     const held = heldBy(vertex);
-    const uncovered = vertex.facts.hasAllocatedSources ? held : held - drawnAlong(vertex);
+    const {hasAllocatedSources} = vertex.facts;
+    const uncovered = held - (hasAllocatedSources ? vertex.goods?.minedPart?.centicarats ?? 0n : drawnAlong(vertex));
     const tracked = vertex.goods?.replacedBy ? 0n : fractionOf(vertex.tracked ?? 0n, uncovered, held);
     return tracked === 0n ? [] : [{...vertex, tracked}];
   });

@@ -26,6 +26,7 @@ export interface Goods {
   origins: string[];        ///< territory codes, with "unknown" last
   sources: Draw[];
   isProduction: boolean;
+  minedPart?: {centicarats: bigint, origin: string}|undefined;  ///< only for production that is mixed with imports
   replaces: string;
   replacesCorrected: boolean;
   replacedBy: string;
@@ -52,9 +53,10 @@ const correctionTextBytesMax = 4096;
 const utf8 = new TextEncoder();
 
 
-const certificate = select(
-    v1.CertificateRecord,
-    [...certificateFields, 'issueDay', 'replacedBy', 'vouchedBy', 'receiptVouchedBy', 'allocated']);
+const certificate = select(v1.CertificateRecord, [
+  ...certificateFields, 'issueDay', 'replacedBy', 'vouchedBy', 'receiptVouchedBy', 'allocated', 'minedCenticarats',
+  'minedOrigin'
+]);
 const prices = select(v1.CertificateRecord, ['valueCents', 'receivedValueCents']);
 
 function drawsOf({sources}: Message): Draw[] {
@@ -134,6 +136,9 @@ export function readCertificate(value: Uint8Array): Goods {
     origins: originsOf(record),
     sources: drawsOf(record),
     isProduction: record['basis'] === BigInt(Basis.production),
+    minedPart: record['minedCenticarats'] === 0n ?
+        undefined :
+        {centicarats: record['minedCenticarats'], origin: record['minedOrigin']},
     replaces: record['replaces'],
     replacesCorrected: record['replacesCorrected'] !== 0n,
     replacedBy: record['replacedBy'],

@@ -17,8 +17,7 @@ export interface VerifiedEvidence extends VerifiedFile {
 }
 
 const formatFamily = 'kimberlite/custody-evidence/';
-/// The formats of a file without and with facts of rules version 5.
-const formats = [`${formatFamily}1`, `${formatFamily}2`];
+const formats = [1, 2, 3].map((number) => formatFamily + number);
 
 function isForkFile(file: Uint8Array): boolean {
   try {

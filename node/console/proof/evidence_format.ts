@@ -4,23 +4,24 @@ import * as v1 from 'generated/shapes';
 
 import {Message, readRecordValue, select, Shape} from './reader';
 
-/// The newest rules version whose fields the verifiers of format 1 know.
+/// The newest rules versions whose fields the verifiers of formats 1 and 2 know.
 const rulesOfFormat1 = 4;
+const rulesOfFormat2 = 5;
 /// A record keeps its queue after a proposal was withdrawn, and every new licence has its time of entry.
 const exemptFields = ['proposals', 'grantedMs'];
 
-/// Returns the fields that need format 2, and the messages that contain such a field.
-function newFieldsOf(shape: Shape): Shape {
+/// Returns the fields that are newer than the version `rules`, and the messages that contain such a field.
+function newFieldsOf(shape: Shape, rules = rulesOfFormat1): Shape {
   return Object.fromEntries(Object.entries(shape).flatMap(([number, [name, kinds, since = 0]]) => {
     const kind = Array.isArray(kinds) ? kinds[0] : kinds;
-    if (kind === v1.PendingCorrection || (since > rulesOfFormat1 && !exemptFields.includes(name)))
+    if ((kind === v1.PendingCorrection ? rulesOfFormat2 : since) > rules && !exemptFields.includes(name))
       return [[number, [name, typeof kind === 'bigint' ? kinds : ['bytes']]]];
-    const inner = typeof kind === 'object' ? newFieldsOf(kind) : {};
+    const inner = typeof kind === 'object' ? newFieldsOf(kind, rules) : {};
     return Object.keys(inner).length > 0 ? [[number, [name, [inner]]]] : [];
   })) as Shape;
 }
 
-/// The records that have such fields, by the first part of the state key. A test compares them with the schema.
+/// The records that have fields of format 2, by the first part of the state key. A test compares them with the schema.
 const newFields = new Map([
   ['added-origins', newFieldsOf(v1.AddedOriginsRecord)],
   ['ban', newFieldsOf(v1.BanRecord)],
@@ -35,6 +36,10 @@ const newFields = new Map([
 ]);
 /// The kinds of record that only rules version 5 writes.
 const newKinds = ['correction', 'write-off'];
+const fieldsOfFormat3 = new Map([
+  ['certificate', newFieldsOf(v1.CertificateRecord, rulesOfFormat2)],
+  ['correction', newFieldsOf(v1.CorrectionRecord, rulesOfFormat2)],
+]);
 
 const weights = select(v1.CertificateRecord, ['weightCenticarats', 'receivedCenticarats', 'acknowledgement']);
 
@@ -61,7 +66,9 @@ function reportsLeastDifference(certificate: Uint8Array): boolean {
 }
 
 /// `values` has all records of a file by key, including the related ones, with an empty value for a proven absence.
-export function requiredFormat(values: Map<string, Uint8Array>): 1|2 {
+export function requiredFormat(values: Map<string, Uint8Array>): 1|2|3 {
+  for (const [key, value] of values)
+    if (hasValue(fieldsIn(value, fieldsOfFormat3.get(key.split('/')[0] ?? '')))) return 3;
   const {rules} = fieldsIn(values.get('network'), select(v1.NetworkRecord, ['rules']));
   const hasMinimumTolerance = rules?.number >= Since.minimumTolerance;
   for (const [key, value] of values) {

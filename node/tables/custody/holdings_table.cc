@@ -37,7 +37,7 @@ class HoldingRows final : public RowSource {
       const auto [known, is_new] = by_state.try_emplace(facts_[number].state);
       if (is_new)
         known->second = !facts::is_in_phase(known->first, {facts::kUnused, facts::kReturned, facts::kReplaced});
-      is_in_use.push_back(known->second);
+      is_in_use.push_back(known->second && !facts_[number].kind.empty());
     }
     TRY(mark_unreleased(database, is_in_use));
     const bool follows_origin = followed.kind == Followed::Kind::kOrigins;

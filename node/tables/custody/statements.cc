@@ -28,6 +28,8 @@ opening_lots AS NOT MATERIALIZED (SELECT *, NULL AS listed, 0 AS unknown_origin 
 /// Stand in for the columns of rules version 5, which a file of release 0.4.0 or earlier lacks.
 constexpr const char* kAbsentFromCertificates = ", 0 AS allocated, 0 AS written_off_centicarats, NULL AS ban_exception";
 constexpr const char* kAbsentFromLots = ", 0 AS written_off_centicarats, NULL AS added, NULL AS motion, NULL AS cause";
+/// The same for rules version 6 and release 0.5.0.
+constexpr const char* kAbsentMinedPart = "0, NULL";
 
 constexpr const char* kStepJoins =
     "LEFT JOIN records c ON c.key = steps.number LEFT JOIN opening_lots l ON l.key = steps.number";
@@ -95,27 +97,30 @@ SELECT steps.number, iif(?2 OR c.allocated OR c.basis IS NOT 'reexport', {origin
    WHERE s.key = steps.number),
   l.holder, c.state, c.exporter, c.importer, c.issue_date, c.printed_number, {receipt_voucher},
   c.contest_at IS NOT NULL, c.presented_twice, c.allocated AND c.replaced_by IS NULL, {written_off}, {stocked},
-  l.added, l.motion, l.cause, c.ban_exception
+  l.added, l.motion, l.cause, c.ban_exception, {mined_part}
 FROM steps {joins})";
 
 std::string fill_template(Database& database, const char* sql) {
   const bool has_origin_sets = database.prepare("SELECT 1 FROM certificates_origins").has_value();
   const bool has_allocations = database.prepare("SELECT allocated FROM certificates").has_value();
   const bool has_added_lots = database.prepare("SELECT added FROM lots").has_value();
+  const bool has_mined_parts = database.prepare("SELECT mined_origin FROM certificates").has_value();
   const std::string records =
       absl::StrReplaceAll(has_origin_sets ? kRecordsWithOriginSets : kRecordsWithoutOriginSets,
                           {{"{absent_from_certificates}", has_allocations ? "" : kAbsentFromCertificates},
                            {"{absent_from_lots}", has_added_lots ? "" : kAbsentFromLots}});
-  return absl::StrReplaceAll(sql, {{"{records}", records},
-                                   {"{allocated}", has_allocations ? "draws.allocated" : "0"},
-                                   {"{written_off}", "coalesce(c.written_off_centicarats, l.written_off_centicarats)"},
-                                   {"{stocked}", "coalesce(c.received_centicarats, l.weight_centicarats)"},
-                                   {"{origins}", kStepOrigins},
-                                   {"{voucher}", kStepVoucher},
-                                   {"{receipt_voucher}", kStepReceiptVoucher},
-                                   {"{joins}", kStepJoins},
-                                   {"{depth}", std::to_string(kTraceDepthMax)},
-                                   {"{replacements}", std::to_string(custody::kReplacementsMax)}});
+  return absl::StrReplaceAll(
+      sql, {{"{records}", records},
+            {"{allocated}", has_allocations ? "draws.allocated" : "0"},
+            {"{mined_part}", has_mined_parts ? "c.mined_centicarats, c.mined_origin" : kAbsentMinedPart},
+            {"{written_off}", "coalesce(c.written_off_centicarats, l.written_off_centicarats)"},
+            {"{stocked}", "coalesce(c.received_centicarats, l.weight_centicarats)"},
+            {"{origins}", kStepOrigins},
+            {"{voucher}", kStepVoucher},
+            {"{receipt_voucher}", kStepReceiptVoucher},
+            {"{joins}", kStepJoins},
+            {"{depth}", std::to_string(kTraceDepthMax)},
+            {"{replacements}", std::to_string(custody::kReplacementsMax)}});
 }
 
 }  // namespace

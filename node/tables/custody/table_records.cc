@@ -56,7 +56,9 @@ custody::Goods goods_in(const Statement& row) {
           .added = text(),
           .motion = text(),
           .cause = text(),
-          .ban_exception = text()};
+          .ban_exception = text(),
+          .mined_centicarats = number(),
+          .mined_origin = text()};
 }
 
 /// Reads a row of kChainCorrectionsSql.

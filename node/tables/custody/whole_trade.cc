@@ -90,6 +90,8 @@ void reserve_generously(std::vector<Element>& list, std::size_t size) {
 
 enum class PackedSources { kGoods, kNotes };
 constexpr std::string_view kNoteSuffix = " note";
+/// Marks the mined part of mixed production, in `packed_certificates` and at the end of its key.
+constexpr std::string_view kMinedMark = "+";
 constexpr std::size_t kBatchedRecordsMax = 8192;
 
 /// Records whose names have not been looked up yet.
@@ -239,14 +241,31 @@ class WholeTradeReader {
                 "Follow single certificates with `trace`.");
   }
 
-  /// Does nothing if the certificate already has draws.
+  /// Gives the draws to the certificate's mined part, if it has one. Does nothing if that already has draws.
   Result<void> set_note_draws(std::string_view number, std::string_view packed) {
-    const std::uint32_t index = index_of(number);
+    std::uint32_t index = index_of(number);
+    if (const auto draws = trade_.graph.draws_of(index);
+        !draws.empty() && trade_.graph.records[draws.front().source].is_mined_part)
+      index = draws.front().source;
     if (trade_.facts[index] == kNotRead || trade_.graph.records[index].draw_count != 0) return {};
     TradeBatch batch;
-    batch.add(number, trade_.packed_facts.name(trade_.facts[index]), trade_.graph.records[index], packed);
+    batch.add(trade_.keys.name(index), trade_.packed_facts.name(trade_.facts[index]), trade_.graph.records[index],
+              packed);
     store(std::move(batch), PackedSources::kNotes);
     return check_memory();
+  }
+
+  /// Takes the mined part from the packed `sources` of mixed production, and adds it as a record of its own, to which
+  /// the certificate's zone passes. Returns the packed draw on it.
+  std::string add_mined_part(std::string_view number, custody::TradeGraph::Record& certificate,
+                             std::string_view& sources, TradeBatch& batch) {
+    const std::string_view origin = take_packed_field(sources, ' ').substr(kMinedMark.size());
+    const std::int64_t weight = take_packed_amount(sources);
+    const std::uint32_t label = followed_.kind == Followed::Kind::kOrigins ? trade_.graph.labels.number_of(origin)
+                                                                           : std::exchange(certificate.label, 0);
+    const std::string key = std::string(number).append(kMinedMark);
+    batch.add(key, "", {.weight_centicarats = weight, .label = label, .is_mined_part = true}, "");
+    return absl::StrCat(key, " ", weight, " ");
   }
 
   // Looking up the names takes as long as reading the rows, so a second thread does it meanwhile.
@@ -257,16 +276,20 @@ class WholeTradeReader {
       const std::string_view label = row.text_view(2);
       std::string_view goods = row.text_view(3);
       // The members of a braced list are evaluated in order.
-      const custody::TradeGraph::Record record{.weight_centicarats = take_packed_amount(goods),
-                                               .drawn_centicarats = take_packed_amount(goods),
-                                               .written_off_centicarats = take_packed_amount(goods),
-                                               .label = label.empty() ? 0 : trade_.graph.labels.number_of(label),
-                                               .is_allocation = take_packed_amount(goods) != 0};
+      custody::TradeGraph::Record record{.weight_centicarats = take_packed_amount(goods),
+                                         .drawn_centicarats = take_packed_amount(goods),
+                                         .written_off_centicarats = take_packed_amount(goods),
+                                         .label = label.empty() ? 0 : trade_.graph.labels.number_of(label),
+                                         .is_allocation = take_packed_amount(goods) != 0};
       // An allocation has the origins that it declares, and all carats of a purchase have passed its buyer's licence.
       const bool ignores_sources = followed_.kind == Followed::Kind::kOrigins
                                        ? record.is_allocation
                                        : sources == PackedSources::kNotes && label == kFollowedLabel;
-      batch.add(row.text_view(0), row.text_view(1), record, ignores_sources ? "" : goods);
+      std::string with_mined_part;
+      if (goods.starts_with(kMinedMark)) with_mined_part = add_mined_part(row.text_view(0), record, goods, batch);
+      if (ignores_sources) goods = "";
+      batch.add(row.text_view(0), row.text_view(1), record,
+                with_mined_part.empty() ? goods : with_mined_part.append(goods));
       if (batch.rows.size() < kBatchedRecordsMax) return {};
       if (storing.valid()) storing.get();
       TRY(check_memory());

@@ -33,7 +33,7 @@ struct Followed {
 struct RecordFacts {
   explicit RecordFacts(std::string_view packed);
 
-  std::string_view kind;     ///< "certificate", "lot", "production" or "purchase".
+  std::string_view kind;     ///< "certificate", "lot", "production" or "purchase". Empty for a mined part.
   std::string_view quarter;  ///< The quarter in which a certificate counts as an export.
   std::string_view exporter;
   std::string_view importer;

@@ -26,7 +26,7 @@ FROM (
   SELECT participant, substr(period, 1, 4) AS year, CAST(total(produced_centicarats) AS INTEGER) AS mined,
          CAST(total(centicarats) AS INTEGER) AS exported
   FROM statistics LEFT JOIN (
-    SELECT exporter, substr(month, 1, 4) || iif(substr(month, 6) <= '06', 'H1', 'H2') AS half, sum(centicarats) AS centicarats
+    SELECT exporter, substr(month, 1, 4) || iif(substr(month, 6) <= '06', 'H1', 'H2') AS half, sum(mined) AS centicarats
     FROM odd_departures WHERE basis = 'production' GROUP BY exporter, half
   ) ON exporter = participant AND half = period
   WHERE period LIKE '%H%' AND version > 0 GROUP BY participant, substr(period, 1, 4)

@@ -111,7 +111,7 @@ FROM odd_returns r CROSS JOIN json_each((
             FROM (SELECT d.number AS source, min(sum(d.weight_centicarats), coalesce(later.value, 1e18)) AS drawn
                   FROM json_each(reached) later CROSS JOIN certificates c ON c.key = later.key
                   CROSS JOIN certificates_sources d ON d.key = c.key CROSS JOIN certificates s ON s.key = d.number
-                  WHERE c.exporter <> home AND c.allocated IS NOT 1 AND (s.exporter = home OR s.basis = 'reexport')
+                  WHERE c.exporter <> home AND c.allocated IS NOT 1 AND (s.exporter = home OR s.basis = 'reexport' OR s.mined_centicarats > 0)
                     AND r.at <= date(s.shipped, '+91 days') GROUP BY d.number, d.key)
             GROUP BY source))
     FROM legs WHERE leg < 5 AND reached <> '{}'

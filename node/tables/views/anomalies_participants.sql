@@ -58,7 +58,7 @@ WHERE spread > 0 AND days - middle >= 3.5 * 1.4826 * spread;
 -- A21: goods certified as own production by a participant that has no mines.
 CREATE VIEW a21 AS
 SELECT 'A21' AS indicator, exporter AS subject, substr(month, 1, 4) AS period, 'production_without_mines_carats' AS quantity,
-       printf('%.2f', total(centicarats) / 100) AS value, sum(certificates) || ' certificates' AS detail,
+       printf('%.2f', total(mined) / 100) AS value, sum(certificates) || ' certificates' AS detail,
        sum(certificates) AS sample_size
 FROM odd_departures
 WHERE basis = 'production' AND certificates > 0 AND exporter IN (SELECT code FROM participants WHERE role = 'trader')

@@ -6,13 +6,13 @@
 -- polished goods would count.
 CREATE VIEW a43 AS
 WITH reexporters AS MATERIALIZED (
-  SELECT acting, substr(clock, 1, 4) AS year, total(centicarats) / 100 AS reexported,
+  SELECT acting, substr(clock, 1, 4) AS year, total(centicarats - mined) / 100 AS reexported,
          (SELECT total(left_centicarats) / 100 FROM stock
           WHERE participant = acting AND received_date < date(clock, '-1 year')
             AND (vouched_by <> 'opening_stock' OR received_date < date(clock, '-2 years'))) AS unused,
          (SELECT total(left_centicarats) / 100 FROM stock_totals WHERE participant = acting AND origin = 'all') AS remaining
   FROM tables, odd_departures JOIN stock_holders ON code = exporter
-  WHERE (SELECT has_write_offs FROM rules_features) AND basis = 'reexport' AND certificates > 0
+  WHERE (SELECT has_write_offs FROM rules_features) AND centicarats > mined AND certificates > 0
     AND month > strftime('%Y-%m', clock, 'start of month', '-1 year')
   GROUP BY acting
 )

@@ -120,7 +120,8 @@ END;
 
 -- Shipped re-exports with the cost of their sources, if the ledger has a receipt for every source. The cost is in
 -- thousandths of a cent, so that rounding errors in sums stay below a cent. It is NULL if the value of a source is
--- unknown. Allocated sources are other stones, so their price says nothing.
+-- unknown. Allocated sources are other stones, so their price says nothing. The price of mixed production includes
+-- stones that were never bought.
 CREATE VIEW odd_resales_counted AS
 SELECT e.exporter, e.quarter, e.number, e.weight_centicarats AS centicarats, e.value_cents AS cents,
        sum(d.centicarats) AS drawn_centicarats,
@@ -128,7 +129,7 @@ SELECT e.exporter, e.quarter, e.number, e.weight_centicarats AS centicarats, e.v
            CAST(round(sum(1000.0 * d.centicarats * s.received_value_cents / s.received_centicarats)) AS INTEGER), NULL)
          AS bought_millicents
 FROM exports e JOIN draws d ON d.number = e.number LEFT JOIN certificates s ON s.key = d.source
-WHERE d.allocated IS NOT 1
+WHERE d.allocated IS NOT 1 AND e.basis = 'reexport'
 GROUP BY e.number HAVING count(*) = count(s.received) AND min(s.received_centicarats) > 0;
 CREATE TABLE odd_resales (exporter TEXT, quarter TEXT, number TEXT, centicarats INTEGER, cents INTEGER, drawn_centicarats INTEGER,
                           bought_millicents INTEGER, PRIMARY KEY (exporter, quarter, number)) WITHOUT ROWID;
@@ -140,7 +141,7 @@ CREATE VIEW odd_returns_counted AS
 SELECT number, importer AS home, quarter, at FROM exports e
 WHERE EXISTS (SELECT 1 FROM draws d CROSS JOIN certificates s ON s.key = d.source
               WHERE d.number = e.number AND d.allocated IS NOT 1 AND e.at <= date(s.shipped, '+91 days')
-                AND (s.exporter = e.importer OR (s.basis = 'reexport' AND s.allocated IS NOT 1)));
+                AND (s.exporter = e.importer OR ((s.basis = 'reexport' OR s.mined_centicarats > 0) AND s.allocated IS NOT 1)));
 CREATE TABLE odd_returns (number TEXT PRIMARY KEY, home TEXT, quarter TEXT, at TEXT) WITHOUT ROWID;
 
 -- A queue of re-exports whose rows in `odd_resales` and `odd_returns` must be recomputed. The work is delayed because
@@ -154,11 +155,12 @@ CREATE TRIGGER odd_resale_counts AFTER DELETE ON odd_resales_due BEGIN
   DELETE FROM odd_returns WHERE number = OLD.number;
   INSERT INTO odd_returns SELECT * FROM odd_returns_counted WHERE number = OLD.number;
 END;
-CREATE TRIGGER odd_resales_with AFTER INSERT ON certificates WHEN NEW.basis = 'reexport' AND NEW.shipped IS NOT NULL BEGIN
+CREATE TRIGGER odd_resales_with AFTER INSERT ON certificates
+WHEN (NEW.basis = 'reexport' OR NEW.mined_centicarats > 0) AND NEW.shipped IS NOT NULL BEGIN
   INSERT INTO odd_resales_due VALUES (NEW.key) ON CONFLICT (number) DO NOTHING;
 END;
 CREATE TRIGGER odd_resales_after AFTER UPDATE ON certificates
-WHEN NEW.basis = 'reexport' AND
+WHEN (NEW.basis = 'reexport' OR NEW.mined_centicarats > 0) AND
      (OLD.shipped, OLD.ship_date, OLD.value_cents, OLD.weight_centicarats,
       OLD.state IN states_in(unused, returned, replaced)) IS NOT
      (NEW.shipped, NEW.ship_date, NEW.value_cents, NEW.weight_centicarats,

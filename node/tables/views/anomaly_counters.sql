@@ -34,13 +34,14 @@ CREATE TABLE odd_prices (exporter TEXT, basis TEXT, carat_cents INTEGER, certifi
 CREATE INDEX certificates_by_price ON certificates (exporter, basis, value_cents * 10 / weight_centicarats)
   WHERE state NOT IN ('voided', 'replaced');
 
--- Shipped certificates and carats, by exporter, importer and month.
+-- Shipped certificates, their carats and the part that the exporter mined, by exporter, importer and month.
 CREATE VIEW odd_departure AS
 SELECT c.exporter, c.importer, substr(c.export_date, 1, 7) AS month, coalesce(c.basis, '') AS basis, 1 AS certificates,
-       capped(c.weight_centicarats) AS centicarats
+       capped(c.weight_centicarats) AS centicarats,
+       iif(c.basis = 'production', coalesce(nullif(c.mined_centicarats, 0), capped(c.weight_centicarats)), 0) AS mined
 FROM certificates c WHERE c.shipped IS NOT NULL AND (c.state <> 'replaced') AND c.printed_number IS NULL;
 CREATE TABLE odd_departures (exporter TEXT, importer TEXT, month TEXT, basis TEXT, certificates INTEGER, centicarats INTEGER,
-                             PRIMARY KEY (exporter, importer, month, basis)) WITHOUT ROWID;
+                             mined INTEGER, PRIMARY KEY (exporter, importer, month, basis)) WITHOUT ROWID;
 
 -- The first and last shipment of each origin, by exporter, importer and year. A mixed certificate counts for
 -- each of its origins.

@@ -84,13 +84,15 @@ CROSS JOIN trade_notes n ON n.key = json_extract(step.value, '$[1]') CROSS JOIN 
 -- - `facts` has the members of RecordFacts.
 -- - `origins` is a long list for a re-export, and is NULL if its tracked sources have always covered all its carats.
 -- - `goods` has the weight, the drawn and the written-off carats, 1 for an allocation, and each source with its carats.
+--   The first source of mixed production is its mined part, which is named by a plus sign and its origin.
 CREATE VIEW packed_certificates_counted AS
 SELECT coalesce(issued, '') AS issued, key AS number,
        printf('certificate,%s,%s,%s,%s,%d', iif(state = 'replaced', NULL, export_quarter), exporter, importer, state,
               received IS NOT NULL) AS facts,
        iif(allocated OR corrections OR max(weight_centicarats, coalesce(received_centicarats, 0), coalesce(drawn_centicarats, 0)) >
              (SELECT total(s.weight_centicarats) FROM certificates_sources s WHERE s.key = c.key), origins, NULL) AS origins,
-       printf('%d %d %d %d %s', weight_centicarats, drawn_centicarats, written_off_centicarats, allocated,
+       printf('%d %d %d %d %s%s', weight_centicarats, drawn_centicarats, written_off_centicarats, allocated,
+              '+' || mined_origin || ' ' || mined_centicarats || ' ',
               (SELECT group_concat(s.number || ' ' || s.weight_centicarats, ' ') FROM certificates_sources s
                WHERE s.key = c.key)) AS goods,
        zone, exporter

@@ -55,6 +55,8 @@ export const custodyTexts = {
   mining_production: 'Production note',
   chain_lot: 'Opening stock',
   chain_not_traced: 'Earlier records',
+  chain_mined_part: 'Mined part',
+  chain_mined_part_of: 'Mined part of {record}',
   chain_issued: 'Issued {date}',
   chain_mined: 'Mined {date}',
   chain_origin: 'Origin: {list}',
