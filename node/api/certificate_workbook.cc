@@ -107,6 +107,7 @@ std::vector<WorkbookColumn> workbook_columns() {
       {registers::kReplacesHeading, kText, "replaces"},
       {"Replaced by (ledger)", kText, "replaced_by"},
       {"Sources allocated", kText, "iif(allocated, 'yes', NULL)"},
+      {"Imported weight", kHundredths, "weight_centicarats - nullif(mined_centicarats, 0)"},
   };
 }
 
@@ -116,7 +117,7 @@ constexpr auto kCompanyKeyColumns =
 constexpr auto kCompanyHeadings =
     std::to_array<std::string_view>({"Exporting company (ledger)", "Importing company (ledger)"});
 /// This many of the last columns follow the names, so that the columns of release 0.4.0 keep their positions.
-constexpr int kColumnsAfterCompanies = 1;
+constexpr int kColumnsAfterCompanies = 2;
 
 /// Returns the statement that reads the certificates whose numbers are bound as a JSON list, in that order, which
 /// CROSS JOIN keeps. One statement reads them all, because each run computes a trader's row filter again.

@@ -36,6 +36,8 @@ constexpr auto kChangeLabels = std::to_array<std::pair<std::string_view, std::st
     {"delivery_usd", "US$ of supplement"},
     {"delivery_parcels", "parcels of supplement"},
     {"delivery_date", "date of supplement"},
+    {"mined_carats", "carats of the mined part"},
+    {"mined_origin", "origin of the mined part"},
     {"source", "carats from"},
     {"allocated", "allocated, not tracked"},
     {"note", "carats from note"},
@@ -160,7 +162,7 @@ std::vector<FieldChange> changes_of_certificate(const v1::CorrectedRecord& old_c
   list.add_fields({"parcels"});
   add_changed_lines(before, after, list);
   list.add({"origins", "", origins_in_copy(before), origins_in_copy(after)});
-  list.add_fields({"allocated"});
+  list.add_fields({"mined_carats", "mined_origin", "allocated"});
   list.add_amounts("source", carats_held_by_source(before), carats_held_by_source(after));
   list.add_amounts("note", carats_by_note(old_copy.notes()), carats_by_note(new_copy.notes()));
   list.add_fields({"zone", "issue_date", "expiry_date"});

@@ -77,7 +77,7 @@ json::object other_parcel_count(std::uint32_t parcels) {
   return {{"parcels", parcels > 1 ? parcels - 1 : 2}};
 }
 
-std::vector<std::string> amendable_fields(const v1::CertificateRecord& certificate) {
+std::vector<std::string> amendable_fields(const ledger::Context& rules, const v1::CertificateRecord& certificate) {
   std::vector<std::string> fields{"carats",     "usd",         "parcels",        "hs", "origins", "unknown_origin",
                                   "issue_date", "expiry_date", "importer_trader"};
   if (ledger::is_confirmed(certificate)) fields.emplace_back("with_receipt");
@@ -86,8 +86,12 @@ std::vector<std::string> amendable_fields(const v1::CertificateRecord& certifica
     return fields;
   }
   fields.insert(fields.end(), {"exporter_trader", "zone", "private_digest", "seals", "ship_date"});
-  fields.emplace_back(certificate.basis() == v1::BASIS_PRODUCTION ? "notes" : "sources");
-  if (certificate.basis() == v1::BASIS_REEXPORT) fields.emplace_back("allocated");
+  if (certificate.basis() == v1::BASIS_PRODUCTION) {
+    fields.emplace_back("notes");
+    if (!rules.has(RulesFeature::kMixedProduction)) return fields;
+    fields.emplace_back("imported_carats");
+  }
+  fields.insert(fields.end(), {"sources", "allocated"});
   return fields;
 }
 
@@ -223,7 +227,7 @@ class OfferFinder {
 
   /// Returns false if a step prevents only the change of the destination.
   bool consider_details(const v1::CertificateRecord& certificate) {
-    CorrectionOffer offer{"details", kDetailsEvent, {}, amendable_fields(certificate)};
+    CorrectionOffer offer{"details", kDetailsEvent, {}, amendable_fields(rules_, certificate)};
     if (!ledger::holds_its_sources(certificate) && certificate.replaced_by().empty()) {
       offer.kind = "revive";
       offer.values["revive"] = true;

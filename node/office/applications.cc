@@ -263,8 +263,9 @@ Result<void> match_certificates(Session& session) {
 /// The error names no area, and a stated zone is left to the officer, because a trader may not read the closed areas.
 Result<void> check_zone_is_stated(const Session& session, const ApplicationContent& content) {
   TRY_ASSIGN(const auto event, parse_object(content.event, "event"));
-  if (text_at(event, "basis") == "reexport" || event.contains("sources") || event.contains("allocated")) return {};
-  if (event.contains("zone")) return {};
+  const bool has_sources = event.contains("sources") || event.contains("allocated");
+  const bool is_reexport = text_at(event, "basis") == "reexport" || (has_sources && !event.contains("imported_carats"));
+  if (is_reexport || event.contains("zone")) return {};
   facts::RulesView rules(session.ledger, ledger::ledger_time(session.ledger, session.now));
   if (ledger::require_open_zone(rules.context(), session.participant, "")) return {};
   return fail(Reason::ZONE_NOT_ALLOWED, "zone",

@@ -18,9 +18,9 @@ namespace kimberlite::office {
 namespace {
 
 /// The JSON names of the fields of `cert.issue` that a trader may propose.
-constexpr std::array<std::string_view, 14> kProposedFields{
-    "importer", "basis", "origin",  "origins", "unknown_origin",  "carats",          "usd",
-    "parcels",  "hs",    "sources", "zone",    "exporter_trader", "importer_trader", "allocated"};
+constexpr auto kProposedFields = std::to_array<std::string_view>(
+    {"importer", "basis", "origin", "origins", "unknown_origin", "carats", "usd", "parcels", "hs", "sources", "zone",
+     "exporter_trader", "importer_trader", "allocated", "imported_carats", "mined_origin"});
 
 Result<void> check_proposed_names(const boost::json::object& event) {
   for (const auto& entry : event) {

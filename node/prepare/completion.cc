@@ -15,12 +15,14 @@
 #include "node/facts/rules_view.h"
 #include "node/facts/source_origins.h"
 #include "node/facts/verdicts/certificate_ids.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
 #include "node/prepare/changed_ban.h"
 #include "node/prepare/corrections/defaults.h"
 #include "node/prepare/empty_field.h"
+#include "node/prepare/mixed_production.h"
 #include "node/prepare/stock/write_offs.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -181,24 +183,36 @@ class Completion {
   std::optional<json::object> declared_;
 };
 
-/// Fills in the fields with the default FROM_SOURCES, which depend on each other. A single origin goes into `origin`,
-/// where released clients and printed certificates expect it.
-void fill_in_origins(const StateReader& state, v1::CertificateIssue& issue, json::object& filled) {
-  if (issue.basis() != v1::BASIS_REEXPORT || states_origin(issue) ||
+/// A single origin goes into `origin`, where released clients and printed certificates expect it.
+void state_origins(const ledger::OriginSet& origins, v1::CertificateIssue& issue) {
+  ledger::set_origins(issue, origins);
+  if (!issue.origin().empty()) issue.clear_origins();
+}
+
+/// Derives the mined part from the imported weight. Its origin joins those that the user stated.
+void fill_in_mined_part(const StateReader& state, const std::string& party, v1::CertificateIssue& issue) {
+  if (issue.basis() != v1::BASIS_PRODUCTION || !ledger::states_parts(issue) ||
+      !facts::is_in_force(state, RulesFeature::kMixedProduction))
+    return;
+  if (issue.mined_centicarats() == 0)
+    issue.set_mined_centicarats(mined_rest_of(issue.weight_centicarats(), issue.imported_centicarats()));
+  ledger::OriginSet stated = states_origin(issue) ? ledger::origins_of(issue) : ledger::OriginSet();
+  if (issue.mined_origin().empty()) issue.set_mined_origin(default_mined_origin(state, party, stated));
+  if (!stated.empty() && !issue.mined_origin().empty() && stated.known.insert(issue.mined_origin()).second)
+    state_origins(stated, issue);
+}
+
+/// Fills in the fields with the default FROM_SOURCES, which depend on each other.
+void fill_in_origins(const StateReader& state, v1::CertificateIssue& issue) {
+  if (!ledger::has_imported_goods(issue) || states_origin(issue) ||
       !facts::is_in_force(state, RulesFeature::kOriginSets))
     return;
   auto origins = facts::origins_of_sources(state, issue.sources());
   if (!origins) return;
   // Allocated lots do not show that the stones have no other origin.
   if (issue.allocated()) origins->has_unknown = true;
-  if (const std::string single = origins->single(); !single.empty()) {
-    issue.set_origin(single);
-    filled["origin"] = single;
-    return;
-  }
-  ledger::set_origins(issue, *origins);
-  if (!origins->known.empty()) filled["origins"] = json::array(origins->known.begin(), origins->known.end());
-  if (origins->has_unknown) filled["unknown_origin"] = true;
+  if (!issue.mined_origin().empty()) origins->known.insert(issue.mined_origin());
+  state_origins(*origins, issue);
 }
 
 /// Returns the participants that decide what the countries in an event mean, or none if no country can change.
@@ -275,8 +289,12 @@ v1::Event Completed::undated() const {
 Completed complete(const StateReader& state, TimeMs ledger_time, const Office& office, const v1::Event& event,
                    const json::object& typed, const StateLister* participants) {
   Completed completed = with_resolved_names(state, participants, office.party, event);
-  if (event.has_certificate_issue() && !office.party.empty())
-    fill_in_origins(state, *completed.event.mutable_certificate_issue(), completed.filled);
+  if (ledger::has_imported_goods(event.certificate_issue()) && !office.party.empty()) {
+    v1::Event with_origins = completed.event;
+    fill_in_mined_part(state, office.party, *with_origins.mutable_certificate_issue());
+    fill_in_origins(state, *with_origins.mutable_certificate_issue());
+    replace_event(completed, std::move(with_origins));
+  }
 
   const auto content = open_event(completed.event);
   if (!content) return completed;

@@ -21,12 +21,15 @@
 #include "node/facts/rules_view.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/certificate/deliveries.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/transaction.h"
 #include "node/prepare/empty_field.h"
+#include "node/prepare/stock/allocator.h"
 #include "node/prepare/stock/write_offs.h"
+#include "proto/base/decimal.h"
 #include "proto/base/reason.h"
 #include "proto/messages/event.h"
 #include "proto/text/message_json.h"
@@ -83,9 +86,12 @@ ledger::OriginSet origins_after(const v1::Event& event, const v1::CertificateRec
   if (event.has_certificate_issue()) {
     // Only a rules version that stores a list of origins takes them from the sources.
     const v1::CertificateIssue& issue = event.certificate_issue();
-    if (issue.allocated() && !states_origin(issue)) return {origins.known, true};
-    if (issue.basis() != v1::BASIS_REEXPORT || states_origin(issue) || ledger::listed_origins(certificate).empty())
-      return ledger::origins_of(issue);
+    if ((issue.allocated() || asks_for_allocation(event)) && !states_origin(issue)) return {origins.known, true};
+    if (ledger::has_imported_goods(issue) && !states_origin(issue) && !ledger::listed_origins(certificate).empty())
+      return origins;
+    origins = ledger::origins_of(issue);
+    if (ledger::states_parts(issue) && ledger::is_mixed_production(certificate))
+      origins.known.insert(issue.mined_origin().empty() ? certificate.mined_origin() : issue.mined_origin());
   } else if (v1::CertificateRecordPrinted printed; event.other().UnpackTo(&printed)) {
     origins = ledger::listed_origins(printed);
     origins.has_unknown = origins.has_unknown || origins.known.empty();
@@ -190,6 +196,10 @@ Comparison compare_event_fields(const EventContent& event, const json::object& t
   const std::string_view kind = event.kind->name;
   auto event_fields = with_typed_zeros(*event.message, typed);
   auto record = message_to_json(certificate);
+  record["imported_carats"] = format_hundredths(ledger::sourced_weight(certificate));
+  const auto* issue = dynamic_cast<const v1::CertificateIssue*>(event.message);
+  const bool is_allocated =
+      event_fields.contains("allocated") || (issue != nullptr && asks_for_allocation(make_event(*issue)));
   const bool is_confidential = certificate.has_declared_value();
   drop_uncompared_amounts(event_fields, record, is_confidential);
   // Equal amounts have different encrypted values, so only opened amounts are compared.
@@ -201,8 +211,7 @@ Comparison compare_event_fields(const EventContent& event, const json::object& t
     // The reason for a delay describes no goods.
     if (name == "late_cause") continue;
     // The user did not choose allocated sources, and a correction may have named the true ones since.
-    if (name.contains("origin") || (event_fields.contains("allocated") && (name == "sources" || name == "allocated")))
-      continue;
+    if (name.contains("origin") || (is_allocated && (name == "sources" || name == "allocated"))) continue;
     const json::value* value = event_fields.if_contains(name);
     const json::value* kept = record.if_contains(name_in_record(kind, name));
     const bool is_hidden_price = is_confidential && field_option(field).price();

@@ -442,7 +442,7 @@ std::string_view describe_default(const FieldDescriptor& field) {
     case v1::FieldOption::OWN_RELEASE:
       return "the release of this program";
     case v1::FieldOption::FROM_SOURCES:
-      return "for a re-export, as in its sources";
+      return "for imported goods, as in their sources";
     case v1::FieldOption::FROM_CONTENT:
       return "derived from the other details, so that a repeated entry is refused";
     case v1::FieldOption::PREFIX_HOLDER:

@@ -17,12 +17,13 @@ import {Contents} from './contents';
 import {mainAction} from './main_action';
 
 /// Downloads the certificate's proof in the format that `kimberlite verify` reads, for example for a bank or a court.
-/// A re-export's proof has no related records, because they would give its suppliers and their prices to the receiver.
-/// The same holds for a certificate with attached notes that only the authorities may read.
-async function saveProof(ledger: Ledger, {certificate: {number, basis}, assessment}: Contents): Promise<void> {
+/// The proof of imported goods has no related records, because they would give the suppliers and their prices to the
+/// receiver. The same holds for a certificate with attached notes that only the authorities may read.
+async function saveProof(ledger: Ledger, {certificate, assessment}: Contents): Promise<void> {
+  const {number, basis, mined_centicarats: mined} = certificate;
   const hasPrivateNotes = ledger.status.log_readers !== 'public' &&
       (assessment.failed || assessment.concerns.some(({code}) => code === 'note_attached'));
-  const proof = await fetchProof(ledger, `certificate/${number}`, basis !== 'reexport' && !hasPrivateNotes);
+  const proof = await fetchProof(ledger, `certificate/${number}`, basis !== 'reexport' && !mined && !hasPrivateNotes);
   const name = `${number}.kimberlite-proof`;
   await reportDownload(name);
   saveFile(name, [proof], 'application/octet-stream');

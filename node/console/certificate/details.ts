@@ -37,6 +37,16 @@ function goodsLine(row: Row<'certificates_hs'>, _: number, all: unknown[]): HTML
       all.length > 1 ? h('small', {}, carats(row['weight_centicarats'])) : null);
 }
 
+/// Divides the weight of production that is mixed with imported goods.
+function partFacts({certificate, participants}: Contents): [string, Child][] {
+  const {mined_centicarats: mined, mined_origin: origin, weight_centicarats: weight} = certificate;
+  if (!mined) return [];
+  return [
+    [translate('paper_mined_part'), [carats(mined), h('small', {}, territoryName(String(origin), participants))]],
+    [translate('field_imported_carats'), carats(Number(weight) - Number(mined))],
+  ];
+}
+
 /// Accounts for the carats of an import if some were written off.
 function writeOffFacts(certificate: Row<'certificates'>): [string, Child][] {
   const {drawn_centicarats: drawn = 0, written_off_centicarats: writtenOff} = certificate;
@@ -59,8 +69,14 @@ export function detailsCard(contents: Contents): HTMLElement {
         facts([
           [translate('paper_exporter'), party(contents, 'exporter')],
           [translate('paper_importer'), party(contents, 'importer')],
-          [translate('details_type'), certificate['basis'] && capitalized(translateName(String(certificate['basis'])))],
+          [
+            translate('details_type'),
+            certificate['mined_centicarats'] ?
+                translate('basis_mixed') :
+                certificate['basis'] && capitalized(translateName(String(certificate['basis'])))
+          ],
           [translate('paper_origin'), origins && [origins, tracedShare(contents)]],
+          ...partFacts(contents),
           [translate('field_zone'), certificate['zone']],
           [translate('field_sources'), certificate['allocated'] ? translate('allocated_mark') : null],
           [translate('goods'), goods.length > 0 ? h('ul', {}, goods.map(goodsLine)) : null],

@@ -7,11 +7,13 @@ import {prefilledInput} from '../forms/event_form';
 import {amountIn, announceInput, entriesOf, Section, sectionOf, textInput, textOf, textsOf} from '../issuing/controls';
 import {countryText, FormContext, parseOrigins, traderText} from '../issuing/form_context';
 import {goodsSection} from '../issuing/goods_section';
+import {ImportedWeight} from '../issuing/imported_weight';
 import {destinationIn, partiesSection} from '../issuing/parties_section';
-import {sourceMethodField} from '../issuing/source_choice';
+import {preferAllocation, sourceMethodField} from '../issuing/source_choice';
 import {Sources} from '../issuing/sources';
 import {isUnset, withoutPrices} from '../proof/prices';
 import {Fields} from '../proof/wire';
+import {importedWeightOf} from '../records/origins';
 import {Child, h} from '../ui/dom';
 import {Answers, field} from '../ui/fields';
 import {TextKey, translate} from '../words/words';
@@ -34,6 +36,7 @@ export function shownValues(context: FormContext, {names, id}: Subject, offer: O
     consignee_name: consignee?.name ?? '',
     consignee_address: consignee?.address ?? '',
     with_receipt: null,
+    imported_carats: importedWeightOf(values),
     ...offer.kind === 'split' ? {receipt_date: null} : {},
     // In the lines for named sources, allocated ones would pass as tracked.
     ...values['allocated'] ? {source_method: 'allocated', sources: []} : {},
@@ -87,7 +90,7 @@ export class FormParts {
       parties, goods.element,
       section(
           'section_origin',
-          [has('sources') ? this.sources(goods) : null, this.origins(), this.offered('zone', 'notes')]),
+          [has('sources') ? this.importedGoods(goods) : null, this.origins(), this.offered('zone', 'notes')]),
       section(
           'correct_section_dates',
           [
@@ -131,13 +134,34 @@ export class FormParts {
     return element;
   }
 
-  private sources(goods: ReturnType<typeof goodsSection>): HTMLElement {
+  /// The sources of production cover only its imported part, and are hidden while it has none.
+  private importedGoods(goods: ReturnType<typeof goodsSection>): HTMLElement {
+    if (!this.offer.fields.includes('imported_carats')) return this.add(this.sources(goods.weight, goods.element));
+    const imported = new ImportedWeight(this.values, goods.weight, true);
+    const sources = this.sources(() => imported.weight(), imported.element);
+    const update = () => {
+      sources.element.hidden = imported.weight() === 0n;
+      imported.update();
+    };
+    for (const {element} of [goods, imported]) element.addEventListener('input', update);
+    update();
+    return this.add({
+      element: h('div', {class: 'stack'}, imported.element, sources.element),
+      read: async (answers) =>
+          ({...imported.read(answers), ...sources.element.hidden ? {} : await sources.read(answers)}),
+      typed: () => ({...imported.typed(), ...sources.typed()})
+    });
+  }
+
+  /// `weight` returns what the sources must add up to, which changes with the input in `weightFields`.
+  private sources(weight: () => bigint, weightFields: HTMLElement): Section {
     const {kind, values} = this.offer;
     // A voided certificate has returned its carats to the stock.
     const drawn = kind === 'revive' ? [] : entriesOf(values['sources']);
     const held = new Map(drawn.map(({number, carats}) => [textOf(number), Number(amountIn(carats) ?? 0)]));
-    const sources = new Sources(this.context, this.values, goods.weight, 'reexport', held);
+    const sources = new Sources(this.context, this.values, weight, 'reexport', held);
     const method = sourceMethodField(this.values);
+    preferAllocation(method);
     const isAllocated = () => method.value() === 'allocated';
     const option = (value: string) => h('option', {value, selected: value === this.values['lower_lot']}, value);
     const lot = h('select', {name: 'lower_lot'}, ['', ...held.keys()].map(option));
@@ -152,7 +176,7 @@ export class FormParts {
       keptField.hidden = lot.value === '';
       if (!isAllocated()) sources.update();
     };
-    goods.element.addEventListener('input', () => isAllocated() || sources.followWeight());
+    weightFields.addEventListener('input', () => isAllocated() || sources.followWeight());
     element.addEventListener('input', update);
     update();
     const read = async (answers: Answers) => {
@@ -161,7 +185,7 @@ export class FormParts {
       const carats = answers.required(kept, 'source_weight_missing', (text) => plainAmount(text, 'weight_centicarats'));
       return {allocated: true, sources: [{number: lot.value, carats: carats ?? ''}]};
     };
-    return this.add({
+    return {
       element,
       read,
       typed: () => ({
@@ -170,7 +194,7 @@ export class FormParts {
         lower_lot: lot.value,
         lower_carats: kept.value
       })
-    });
+    };
   }
 
   private origins(): HTMLElement {
@@ -180,7 +204,9 @@ export class FormParts {
     const parse = (text: string) => parseOrigins(context, text);
     const hint = [
       translate('separate_with_semicolons'),
-      offer.fields.includes('sources') && !offer.values['allocated'] ? [' ', translate('correct_origins_hint')] : null
+      entriesOf(offer.values['sources']).length > 0 && !offer.values['allocated'] ?
+          [' ', translate('correct_origins_hint')] :
+          null
     ];
     return this.add({
       element:

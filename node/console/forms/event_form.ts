@@ -174,10 +174,12 @@ function requestedField(error: unknown, controls: Record<string, HTMLElement|und
                        {...fieldErrorOf(error, controls), control};
 }
 
-/// Only re-exports have source certificates, so shows the field "sources" only while the basis "reexport" is selected.
+/// Shows the field "sources" only while the form states imported goods.
 function followBasis(form: HTMLElement, current: () => Fields): void {
   const sources = form.querySelector<HTMLElement>('fieldset[data-field=sources]');
-  if (sources && form.querySelector('[name=basis]')) sources.hidden = current()['basis'] !== 'reexport';
+  if (!sources || !form.querySelector('[name=basis]')) return;
+  const {basis, imported_carats: imported, mined_carats: mined} = current();
+  sources.hidden = basis !== 'reexport' && !imported && !mined;
 }
 
 /// Returns the subject of a form's saved input. Changes to a draft are offered only for the same draft.

@@ -6,6 +6,7 @@ import {consigneeWarning} from '../forms/consignee_check';
 import {fieldErrorOf} from '../forms/refusals';
 import {Fields} from '../proof/wire';
 import {nextNumber} from '../records/next_number';
+import {isMixedProduction} from '../records/origins';
 import {Allocation, refusalWith} from '../signing/allocation';
 import {reviewEvent} from '../signing/event_review';
 import {completeWithMove} from '../signing/write_off_move';
@@ -35,12 +36,12 @@ export interface ApplicationCheck {
   allocation: Allocation|undefined;
 }
 
-/// Returns the application, marked as allocated if it is for a re-export and names no sources. A program that submits
+/// Returns the application, marked as allocated if it has imported goods and names no sources. A program that submits
 /// an application may leave out that mark.
 export function withImpliedAllocation({fields}: FormContext, application: Application): Application {
   const {event} = application;
-  const isImplied =
-      fields.has('allocated') && event['basis'] === 'reexport' && entriesOf(event['sources']).length === 0;
+  const isImplied = fields.has('allocated') && (event['basis'] === 'reexport' || isMixedProduction(event)) &&
+      entriesOf(event['sources']).length === 0;
   return isImplied ? {...application, event: {...event, allocated: true}} : application;
 }
 
@@ -63,7 +64,8 @@ function issueFor(application: Application, fields: Fields): Fields {
 /// Returns the certificate as it was applied for. The applicant may not see the origins of all sources.
 async function issueAsApplied(context: FormContext, application: Application): Promise<Fields> {
   const {event} = application;
-  const origin = await context.stock.sharedOrigin(entriesOf(event['sources']).map(({number}) => textOf(number)));
+  const named = isMixedProduction(event) ? [] : entriesOf(event['sources']);
+  const origin = await context.stock.sharedOrigin(named.map(({number}) => textOf(number)));
   return issueFor(application, {...origin ? {origin} : {}, ...event, number: await numberFor(context, application)});
 }
 

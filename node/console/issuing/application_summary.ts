@@ -1,7 +1,7 @@
 // Shows what a trader has applied for, and what an officer has changed in it.
 import {ApplicationContent} from '../api/office';
 import {Fields, Json} from '../proof/wire';
-import {statedOrigins} from '../records/origins';
+import {isMixedProduction, statedOrigins, territoryName} from '../records/origins';
 import {Child, h} from '../ui/dom';
 import {card, facts, padded} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
@@ -35,8 +35,18 @@ function partyFacts({countries, names}: FormContext, {event, consignee}: Applica
 
 function originFacts({countries}: FormContext, event: Fields): [string, string][] {
   const unstated = event['allocated'] ? translate('declared_none') : '';
+  const isMixed = isMixedProduction(event);
+  const minedIn = textOf(event['mined_origin']);
   return [
-    [translate('details_type'), translate(event['basis'] === 'reexport' ? 'basis_reexport' : 'basis_production')],
+    [
+      translate('details_type'),
+      translate(
+          event['basis'] === 'reexport' ? 'basis_reexport' :
+              isMixed                   ? 'basis_mixed' :
+                                          'basis_production')
+    ],
+    [translate('field_mined_origin'), minedIn && territoryName(minedIn, countries)],
+    [translate('field_imported_carats'), isMixed ? formatted(event['imported_carats'], carats) : ''],
     [translate('paper_origin'), statedOrigins(event, countries) || unstated],
     [translate('field_zone'), textOf(event['zone'])],
     [translate('field_sources'), event['allocated'] ? translate('allocated_mark') : ''],
@@ -107,7 +117,9 @@ function answersOf(context: FormContext, content: ApplicationContent): [string, 
   return [
     ...partyFacts(context, content), [translate('goods'), listed(goods)],
     [translate('field_parcels'), textOf(event['parcels'])],
-    ...originFacts(context, sources.length > 0 ? {basis: 'reexport', zone: event['zone'] ?? ''} : event),
+    ...originFacts(
+        context,
+        sources.length > 0 && !isMixedProduction(event) ? {basis: 'reexport', zone: event['zone'] ?? ''} : event),
     [translate('sources_title'), listed(sources)]
   ];
 }

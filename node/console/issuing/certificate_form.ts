@@ -4,6 +4,7 @@ import {ApplicationContent} from '../api/office';
 import {fieldErrorOf, jsonPath} from '../forms/refusals';
 import {kindOf} from '../proof/prices';
 import {Fields, Json} from '../proof/wire';
+import {importedWeightOf, isMixedProduction} from '../records/origins';
 import {Answers, FieldError, formCard} from '../ui/fields';
 import {translate} from '../words/words';
 
@@ -34,13 +35,15 @@ export function formValues({event, consignee}: Pick<ApplicationContent, 'event'|
 function withNames(context: FormContext, values: Fields): Fields {
   const {participants, party} = context;
   const isOneCountry = Number(participants.find(({code}) => code === party)?.['member_states'] ?? 1) <= 1;
-  const isProduction = values['basis'] === 'production';
+  const isMixed = isMixedProduction(values);
+  const mined = isMixed ? [values['mined_origin'] ?? ''] : [values['origin'] ?? '', ...textsOf(values['origins'])];
   const [origin = isOneCountry ? party : '', ...further] =
-      new Set(isProduction ? textsOf([values['origin'] ?? '', ...textsOf(values['origins'])]) : []);
+      new Set(values['basis'] === 'production' ? textsOf(mined) : []);
   const originText = (code: string) => countryText(context, 'origin', code);
   return {
     ...values,
     ...sourceValues(context, values),
+    ...isMixed ? {basis: 'mixed', imported_carats: importedWeightOf(values)} : {},
     importer: countryText(context, 'importer', textOf(values['importer'])),
     exporter_trader: traderText(context, textOf(values['exporter_trader'])),
     origin: originText(origin),
@@ -61,6 +64,8 @@ export function controlsByPath(
     carats: named['hs[0].carats'],
     usd: named['hs[0].usd'],
     hs: named['hs[0].hs'],
+    mined_carats: named['imported_carats'],
+    mined_origin: origin,
     origins: origin,
     unknown_origin: origin,
     ...named,

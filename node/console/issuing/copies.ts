@@ -16,7 +16,8 @@ export const copiesMax = 5;
 
 /// The fields that usually stay the same from one shipment to the next.
 const repeatedFields = [
-  'importer', 'basis', 'origin', 'origins', 'unknown_origin', 'allocated', 'zone', 'exporter_trader', 'importer_trader'
+  'importer', 'basis', 'origin', 'origins', 'unknown_origin', 'mined_origin', 'allocated', 'zone', 'exporter_trader',
+  'importer_trader'
 ];
 
 /// Returns a copy without weights, values, parcels, and the sources from which nothing can be drawn any more. Of an

@@ -17,8 +17,9 @@ const listText = (context: FormContext, codes: string[]) =>
 /// Returns the initial values of these fields for an event with allocated sources.
 export function declaredValues(context: FormContext, event: Fields): Fields {
   const {codes, hasUnknown} = originsOf(event);
+  const imported = codes.filter((code) => code !== event['mined_origin']);
   return {
-    declared_origins: listText(context, [...new Set(codes)]),
+    declared_origins: listText(context, [...new Set(imported.length > 0 || hasUnknown ? imported : codes)]),
     declared_unknown: hasUnknown,
     declared_none: codes.length === 0 && !hasUnknown
   };

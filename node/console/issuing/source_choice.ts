@@ -34,6 +34,12 @@ export function sourceMethodField(values: Fields): ReturnType<typeof choiceField
   return method;
 }
 
+/// Selects "allocated" if nothing is selected. An office seldom knows the lots behind mixed production.
+export function preferAllocation(method: ReturnType<typeof choiceField>): void {
+  const choice = method.element.querySelector<HTMLInputElement>('[value=allocated]');
+  if (choice && !method.value()) choice.checked = true;
+}
+
 /// Before rules version 5, it has only the lines for named sources.
 export class SourceChoice {
   readonly element: HTMLElement;
@@ -56,6 +62,11 @@ export class SourceChoice {
     const result = context.isTrader ? alertBox('progress', translate('allocation_by_office')) : this.preview.element;
     this.allocated = h('div', {class: 'stack reveal'}, this.declared.element, result);
     this.element = h('div', {class: 'stack'}, this.method?.element, this.named.element, this.method && this.allocated);
+  }
+
+  /// Chooses allocation, unless the user has already chosen.
+  preferAllocation(): void {
+    if (this.method) preferAllocation(this.method);
   }
 
   /// Returns the sources that the user names, and none if they are allocated.
@@ -92,7 +103,7 @@ export class SourceChoice {
 
   private updatePreview(outline: Fields): void {
     const origins = this.declared.read(new Answers());
-    const event = {...outline, ...origins, allocated: true, carats: amountOf(this.weight())};
+    const event = {carats: amountOf(this.weight()), ...outline, ...origins, allocated: true};
     this.preview.update(origins && this.weight() > 0n ? event : null);
   }
 }

@@ -3,7 +3,7 @@
 import {unlessRefused} from '../api/ledger';
 import {concernPanel} from '../concerns/panel';
 import {Fields} from '../proof/wire';
-import {statedOrigins} from '../records/origins';
+import {isMixedProduction, statedOrigins} from '../records/origins';
 import {allocationCard, refusalWith} from '../signing/allocation';
 import {complete} from '../signing/completion';
 import {completeWithMove} from '../signing/write_off_move';
@@ -20,7 +20,8 @@ import {FormContext} from './form_context';
 const previewWarnings = ['ambiguous', 'other_traders_lots', 'own_production', 'small_lots_skipped', 'write_off_moved'];
 
 async function previewOf({ledger, countries, names, stock}: FormContext, outline: Fields): Promise<Child> {
-  const origin = await stock.sharedOrigin(entriesOf(outline['sources']).map(({number}) => textOf(number))) ?? '';
+  const named = isMixedProduction(outline) ? [] : entriesOf(outline['sources']);
+  const origin = await stock.sharedOrigin(named.map(({number}) => textOf(number))) ?? '';
   const given = Object.fromEntries(Object.entries({...outline, origin}).filter(([, value]) => value !== ''));
   const [completed] = await (given['allocated'] ? completeWithMove : complete)(ledger, [given]);
   if (!completed) return null;

@@ -23,6 +23,7 @@ function recordOf({certificate, kinds}: Sheet): Fields {
   return {
     ...certificate as Fields,
     ...amounts(certificate),
+    mined_carats: decimal(certificate['mined_centicarats'] || undefined),
     origins: codes,
     unknown_origin: hasUnknown,
     hs: kinds.map((row) => ({hs: String(row['hs']), ...amounts(row)}))
@@ -102,7 +103,10 @@ function shipment({certificate, seals = []}: Sheet, details: Details): Child {
   const sealText = seals.length > 0 ? seals.join(', ') : phrase('not_reported');
   return [
     boxes(
-        '', details.box(isWide ? 'all' : 6, 'origin', 'paper_mixed', h('small', {}, zone, details.value('allocated'))),
+        '',
+        details.box(
+            isWide ? 'all' : 6, 'origin', 'paper_mixed',
+            [details.id('mined_carats'), h('small', {}, zone, details.value('allocated'))]),
         details.box(isWide ? 12 : 6, 'exporter'), details.box('side', 'importer')),
     boxes(
         '', details.box(3, 'parcels'), box(9, 11, phrase('paper_seals'), h('p', {class: 'stated'}, sealText)),

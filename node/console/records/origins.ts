@@ -1,7 +1,8 @@
 // Loads and formats the set of territories where the goods of a certificate or lot were mined.
 import {Cells, Ledger, Row} from '../api/ledger';
 import {countryCodes, countryName} from '../formats/countries';
-import {Fields} from '../proof/wire';
+import {amountOf} from '../proof/decode';
+import {Fields, hundredths} from '../proof/wire';
 import {capitalized, participantName, translate} from '../words/words';
 
 export interface Origins {
@@ -89,4 +90,16 @@ export async function loadCertificate(ledger: Ledger, number: string): Promise<C
   if (!row || row['origin'] || !hasLists) return row;
   const entries = await ledger.query('certificates_origins', {key: number, order: 'entry'});
   return {...row, origins: entries.map(({value}) => value).join(' ')};
+}
+
+/// Returns true if an event or a record is production that is mixed with imported goods.
+export function isMixedProduction(fields: Fields): boolean {
+  return ['imported_carats', 'mined_carats', 'mined_origin'].some((name) => Boolean(fields[name])) &&
+      fields['basis'] !== 'reexport';
+}
+
+/// Returns the imported weight of mixed production as a decimal, or "" for other goods. The weights must be valid.
+export function importedWeightOf({imported_carats: imported, mined_carats: mined, carats}: Fields): string {
+  if (imported) return String(imported);
+  return mined ? amountOf(hundredths(String(carats)) - hundredths(String(mined))) : '';
 }

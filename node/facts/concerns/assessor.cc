@@ -121,6 +121,7 @@ class Assessor::Search {
       if (draft.printed_number().empty()) return find_ban(rules(), draft, findings);
       find_unapplied_restrictions(rules(), draft, findings);
     });
+    attempt(Facts::kSources, result, [&] { find_production_as_stock(rules(), draft, findings); });
     search_motions(draft, findings, result);
     admit(findings, true, result);
     add_sources(draft, true, result);
@@ -230,6 +231,8 @@ class Assessor::Search {
     if ((is_restricted || may_admit_barred_shipment(certificate)) &&
         attempt(Facts::kRestrictions, result, find_measures))
       attempt(Facts::kSources, result, [&] { mines_.find_in_own_mines(rules(), certificate, findings); });
+    if (is_restricted && lister_ != nullptr)
+      attempt(Facts::kSources, result, [&] { find_production_as_stock(rules(), certificate, findings); });
     attempt(Facts::kTraderReports, result, [&] { find_in_acknowledgement(state_, certificate, findings); });
     find_messages(certificate, findings, result);
     return findings;

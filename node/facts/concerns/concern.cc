@@ -96,6 +96,9 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
     {"mined_in_closure", "Mined during a closure",
      "The goods of the production note {record} were mined while the area {area} was closed."},
     {"shipped_in_closure", "Shipped during a closure", "The goods left while their mining area {area} was closed."},
+    {"production_as_stock", "Own production exported as stock",
+     "The source {record} is production that {participant} declared as stock. As a re-export, it skips the checks of "
+     "mining zones and experts, although a closure or measure applies ({restriction}). Ask where it was mined."},
     {"shipped_under_measure", "Shipped despite a measure",
      "The goods left while the measure {measure} barred this trade."},
     {"received_after_export", "Source received after the shipment",

@@ -8,8 +8,11 @@
 #include "node/ledger/controls/notes.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/closed_areas.h"
+#include "node/ledger/lookups/origin_set.h"
+#include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
+#include "proto/base/formats.h"
 
 namespace kimberlite::facts {
 namespace {
@@ -50,7 +53,41 @@ void find_mining_in_closure(const ledger::Context& context, const std::string& p
        ledger::key_of<v1::LicenceRecord>(mine->licence)});
 }
 
+bool is_declared_production(const ledger::Context& context, const v1::LotRecord& lot) {
+  return lot.added_ms() != 0 && std::ranges::any_of(ledger::origins_of(lot).known, [&](const std::string& origin) {
+           return ledger::territory_holder(context, origin) == lot.holder();
+         });
+}
+
+/// Returns a measure's id or a closed area, or "" if nothing limits the participant's production.
+std::string limit_on_production(const ledger::Context& context, const std::string& participant) {
+  if (const auto measure = ledger::export_monitoring(context, participant)) return measure->id();
+  if (const auto measure = ledger::partial_export(context, participant)) return measure->id();
+  const v1::ClosedAreasRecord areas = ledger::load_closed_areas(context, participant);
+  for (const v1::AreaClosure& closure : areas.closures())
+    if (ledger::closure_applies(context, closure)) return closure.zone();
+  return {};
+}
+
 }  // namespace
+
+void find_production_as_stock(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                              Findings& findings) {
+  ledger::Context then = context;
+  if (certificate.shipped_ms() != 0)
+    then.now = TimeMs{std::min(certificate.shipped_ms(), ((ledger::day_of_shipment(certificate) + 1) * kDayMs) - 1)};
+  for (const v1::Source& source : certificate.sources()) {
+    if (is_certificate_id(source.number()) || !is_holder_code(source.number())) continue;
+    const auto lot = context.transaction.find<v1::LotRecord>(source.number());
+    if (!lot || !is_declared_production(context, *lot)) continue;
+    const std::string limit = limit_on_production(then, lot->holder());
+    if (limit.empty()) continue;
+    findings.push_back({make_concern("production_as_stock", ConcernLevel::kCheck, "", 0,
+                                     {{"record", lot->lot()}, {"participant", lot->holder()}, {"restriction", limit}}),
+                        ledger::key_of<v1::LotRecord>(lot->lot())});
+    return;
+  }
+}
 
 void find_in_licence(const v1::LicenceRecord& licence, Findings& findings) {
   const std::string key = ledger::key_of<v1::LicenceRecord>(licence.id());

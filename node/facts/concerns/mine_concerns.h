@@ -29,4 +29,9 @@ void find_shipment_in_closure(const ledger::Context& context, const v1::Certific
 void find_contradictions(const ledger::Context& context, const v1::CertificateRecord& certificate,
                          const std::vector<ledger::MinedGoods>& mines, Findings& findings);
 
+/// Appends a concern if the certificate draws on its exporter's own production, which a motion added to the stock,
+/// while a closure or measure limits that production. For shipped goods, the time of the shipment counts.
+void find_production_as_stock(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                              Findings& findings);
+
 }  // namespace kimberlite::facts

@@ -12,6 +12,7 @@
 #include "node/facts/concerns/mine_concerns.h"
 #include "node/facts/concerns/restriction_concerns.h"
 #include "node/facts/state_view.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/controls/mines.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -126,7 +127,8 @@ bool MineSearch::find_in_earlier_mines(const ledger::Context& context, const v1:
   try {
     for (; !queue.empty(); queue.pop_front()) {
       if (!load(limited, queue.front())) continue;
-      if (current.sources().empty()) find_in_first_shipment(context, limited, current, findings);
+      if (current.sources().empty() || ledger::is_mixed_production(current))
+        find_in_first_shipment(context, limited, current, findings);
       enqueue_sources(current);
     }
   } catch (const SearchLimitReached&) {

@@ -14,9 +14,9 @@
 namespace kimberlite::facts {
 namespace {
 
-constexpr auto kPrintedDetails =
-    std::to_array<std::string_view>({"importer", "carats", "usd", "parcels", "hs_carats", "hs_usd", "origins",
-                                     "issue_date", "expiry_date", "exporter_trader", "importer_trader"});
+constexpr auto kPrintedDetails = std::to_array<std::string_view>(
+    {"importer", "carats", "usd", "parcels", "hs_carats", "hs_usd", "origins", "mined_carats", "mined_origin",
+     "issue_date", "expiry_date", "exporter_trader", "importer_trader"});
 /// The other details that an amendment can change, each with the name under which it is listed.
 constexpr auto kUnprintedDetails = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"source", "sources"},

@@ -48,8 +48,8 @@ boost::json::object logged_application(const Application& application, const Enc
                              {"references", absl::StrJoin(references, ", ")},
                              {"attachments", absl::StrJoin(files, ", ")}};
   const auto event = parse_object(content.event, "event").value_or(boost::json::object{});
-  for (const char* name :
-       {"importer", "importer_trader", "carats", "parcels", "hs", "basis", "origin", "origins", "zone", "sources"})
+  for (const char* name : {"importer", "importer_trader", "carats", "parcels", "hs", "basis", "origin", "origins",
+                           "zone", "sources", "imported_carats", "mined_origin"})
     if (const auto* value = event.if_contains(name)) fields[name] = line_without_prices(*value);
   return fields;
 }

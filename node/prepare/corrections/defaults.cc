@@ -13,6 +13,7 @@
 #include "node/facts/source_origins.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/certificate/deliveries.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/controls/notes.h"
 #include "node/ledger/corrections/draws.h"
@@ -20,6 +21,7 @@
 #include "node/ledger/corrections/restatement.h"
 #include "node/ledger/transaction.h"
 #include "node/prepare/empty_field.h"
+#include "node/prepare/mixed_production.h"
 #include "proto/base/formats.h"
 #include "proto/confidential/prices.h"
 #include "proto/messages/event.h"
@@ -59,17 +61,72 @@ std::int64_t total_in(const google::protobuf::RepeatedPtrField<Entry>& entries,
   return total;
 }
 
-void align_amounts(const StateReader& state, const v1::CertificateRecord& certificate, const GivenFields& given,
-                   v1::CorrectCertificate& event) {
+/// Returns a record with the certificate's basis and the event's weights, for the functions of mined_part.h.
+v1::CertificateRecord with_weights_of(const v1::CertificateRecord& certificate, const v1::CorrectCertificate& event) {
+  v1::CertificateRecord after;
+  after.set_basis(certificate.basis());
+  after.set_weight_centicarats(event.weight_centicarats());
+  after.set_mined_centicarats(event.mined_centicarats());
+  return after;
+}
+
+/// Returns the carats of production that are imported after the correction. They stay, unless the user gives a part.
+std::int64_t imported_after(const v1::CertificateRecord& certificate, const GivenFields& given,
+                            const v1::CorrectCertificate& event) {
+  if (given.contains("imported_carats")) return event.imported_centicarats();
+  if (!given.contains("mined_carats")) return ledger::sourced_weight(certificate);
+  const std::int64_t mined = event.mined_centicarats();
+  return mined > 0 && mined < event.weight_centicarats() ? event.weight_centicarats() - mined : 0;
+}
+
+/// Gives production the mined part that its imported weight leaves, and adds or removes what belongs to that.
+void align_parts(const StateReader& state, const v1::CertificateRecord& certificate, const GivenFields& given,
+                 v1::CorrectCertificate& event) {
+  if (certificate.basis() != v1::BASIS_PRODUCTION) return;
+  const std::int64_t imported = imported_after(certificate, given, event);
+  if (!given.contains("mined_carats")) event.set_mined_centicarats(mined_rest_of(event.weight_centicarats(), imported));
+  // The rules explain an imported weight that leaves no mined part.
+  if (!ledger::is_mixed_production(event) && !given.contains("mined_carats")) event.set_imported_centicarats(imported);
+  if (ledger::states_parts(event)) {
+    if (event.mined_origin().empty())
+      event.set_mined_origin(default_mined_origin(state, certificate.exporter(), ledger::origins_of(certificate)));
+    if (event.sources().empty() && !given.contains("allocated")) event.set_allocated(true);
+  } else if (ledger::is_mixed_production(certificate)) {
+    if (!given.contains("sources")) event.clear_sources();
+    if (!given.contains("allocated")) event.clear_allocated();
+    if (!given.contains("mined_origin")) event.clear_mined_origin();
+    if (given.contains("origins")) return;
+    event.clear_origins();
+    event.add_origins(certificate.mined_origin());
+    if (!given.contains("unknown_origin")) event.clear_unknown_origin();
+  }
+}
+
+/// Gives a single source and a single note the new weights of their parts.
+void align_draws(const StateReader& state, const v1::CertificateRecord& certificate, const GivenFields& given,
+                 v1::CorrectCertificate& event) {
+  const v1::CertificateRecord after = with_weights_of(certificate, event);
+  if (!given.contains("sources") && event.sources_size() == 1 &&
+      ledger::sourced_weight(after) != ledger::sourced_weight(certificate) && ledger::sourced_weight(after) != 0)
+    event.mutable_sources(0)->set_weight_centicarats(ledger::sourced_weight(after));
+  if (given.contains("notes") || ledger::mined_weight(after) == ledger::mined_weight(certificate)) return;
+  if (const auto note = ledger::find_export_note(ledger::Transaction(state), certificate);
+      note && note->sources_size() == 1) {
+    *event.mutable_notes() = note->sources();
+    event.mutable_notes(0)->set_weight_centicarats(ledger::mined_weight(after));
+  }
+}
+
+void align_amounts(const v1::CertificateRecord& certificate, const GivenFields& given, v1::CorrectCertificate& event) {
   // A bare HS code states no amounts.
   const bool gives_lines = given.contains("hs") && !has_only_bare_entry(event, "hs_lines");
   if (!given.contains("carats")) {
     if (gives_lines)
       event.set_weight_centicarats(total_in(event.hs_lines()));
-    else if (given.contains("sources") && !event.sources().empty() &&
+    else if (certificate.basis() != v1::BASIS_PRODUCTION && given.contains("sources") && !event.sources().empty() &&
              !(given.contains("allocated") && event.allocated()))
       event.set_weight_centicarats(total_in(event.sources()));
-    else if (!event.notes().empty())
+    else if (!event.notes().empty() && !ledger::states_parts(event) && !ledger::is_mixed_production(certificate))
       event.set_weight_centicarats(total_in(event.notes()));
   }
   if (gives_lines && !given.contains("usd"))
@@ -78,14 +135,6 @@ void align_amounts(const StateReader& state, const v1::CertificateRecord& certif
   if (!gives_lines && event.hs_lines_size() == 1) {
     event.mutable_hs_lines(0)->set_weight_centicarats(weight);
     event.mutable_hs_lines(0)->set_value_cents(event.value_cents());
-  }
-  if (weight == certificate.weight_centicarats()) return;
-  if (!given.contains("sources") && event.sources_size() == 1) event.mutable_sources(0)->set_weight_centicarats(weight);
-  if (given.contains("notes") || certificate.basis() != v1::BASIS_PRODUCTION) return;
-  if (const auto note = ledger::find_export_note(ledger::Transaction(state), certificate);
-      note && note->sources_size() == 1) {
-    *event.mutable_notes() = note->sources();
-    event.mutable_notes(0)->set_weight_centicarats(weight);
   }
 }
 
@@ -109,7 +158,8 @@ bool gives_no_detail(GivenFields given) {
 /// need further signatures.
 void follow_sources(const StateReader& state, std::string_view party, const v1::CertificateRecord& certificate,
                     const GivenFields& given, v1::CorrectCertificate& event) {
-  const auto earlier = facts::origins_of_sources(state, certificate.sources());
+  auto earlier = facts::origins_of_sources(state, certificate.sources());
+  if (ledger::states_parts(event) && certificate.sources().empty()) earlier.emplace();
   v1::CertificateIssue issue;
   *issue.mutable_sources() = event.sources();
   if (given.contains("sources"))
@@ -125,6 +175,7 @@ void follow_sources(const StateReader& state, std::string_view party, const v1::
   if (*origins != ledger::origins_of(certificate)) origins = origins->without(lost);
   // The origins of an allocated re-export are the trader's declaration, which no change of sources takes back.
   if (certificate.allocated() || corrects_other_detail) origins->add(ledger::origins_of(certificate));
+  if (!event.mined_origin().empty()) origins->known.insert(event.mined_origin());
   event.mutable_origins()->Assign(origins->known.begin(), origins->known.end());
   if (!given.contains("unknown_origin")) event.set_unknown_origin(origins->has_unknown);
 }
@@ -135,7 +186,7 @@ bool outdates_allocation(const v1::CertificateRecord& certificate, const GivenFi
   if (given.contains("sources") &&
       !std::ranges::equal(event.sources(), certificate.sources(), google::protobuf::util::MessageDifferencer::Equals))
     return false;
-  return event.weight_centicarats() != certificate.weight_centicarats() ||
+  return ledger::sourced_weight(with_weights_of(certificate, event)) != ledger::sourced_weight(certificate) ||
          event.issue_day() < certificate.issue_day() ||
          !ledger::origins_of(certificate).without(ledger::listed_origins(event)).empty() ||
          !ledger::holds_its_sources(certificate);
@@ -170,7 +221,9 @@ void restate_certificate(const StateReader& state, std::string_view party, const
   if (given.contains("origins") && !given.contains("unknown_origin")) event.clear_unknown_origin();
   if (event.importer() != certificate->importer() && !given.contains("importer_trader")) event.clear_importer_trader();
   if (!certificate->printed_number().empty() && !given.contains("ship_date")) event.set_ship_day(event.issue_day());
-  align_amounts(state, *certificate, given, event);
+  align_amounts(*certificate, given, event);
+  align_parts(state, *certificate, given, event);
+  align_draws(state, *certificate, given, event);
   follow_sources(state, party, *certificate, given, event);
   if (given.contains("sources") && !event.sources().empty() && !given.contains("allocated")) event.clear_allocated();
   if (event.allocated() && outdates_allocation(*certificate, given, event)) event.clear_sources();

@@ -8,6 +8,7 @@
 #include "kimberlite/v1/stock.pb.h"
 #include "node/facts/rules_view.h"
 #include "node/facts/stock_lot.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/transaction.h"
@@ -17,6 +18,15 @@
 
 namespace kimberlite::prepare {
 namespace {
+
+/// Returns the weight of a re-export, or the imported part of mixed production. Returns 0 if the parts are impossible.
+template <typename Event>
+std::int64_t weight_to_allocate(const Event& event) {
+  if (!ledger::states_parts(event)) return event.weight_centicarats();
+  const std::int64_t mined = event.mined_centicarats();
+  if (mined == 0 && event.imported_centicarats() == event.weight_centicarats()) return event.weight_centicarats();
+  return mined > 0 && mined < event.weight_centicarats() ? event.weight_centicarats() - mined : 0;
+}
 
 /// Allocates for each kind of event.
 struct EventAllocation {
@@ -28,11 +38,13 @@ struct EventAllocation {
   std::optional<Allocation> of(v1::CertificateIssue& event) const {
     if (const auto earlier = find<v1::CertificateRecord>(event.number())) {
       if (!earlier->allocated()) return std::nullopt;
+      event.set_allocated(true);
       *event.mutable_sources() = earlier->sources();
       if (!states_origin(event) && earlier->unknown_origin()) ledger::set_origins(event, ledger::origins_of(*earlier));
       return std::nullopt;
     }
-    return fill(event);
+    // The rules explain why production has no mined part.
+    return event.basis() == v1::BASIS_REEXPORT || ledger::is_mixed_production(event) ? fill(event) : std::nullopt;
   }
 
   std::optional<Allocation> of(v1::StockWriteOff& event) const {
@@ -45,7 +57,7 @@ struct EventAllocation {
 
   std::optional<Allocation> of(v1::CorrectCertificate& event) const {
     const auto& certificate = demand.corrected;
-    if (!certificate || certificate->basis() != v1::BASIS_REEXPORT ||
+    if (!certificate || (certificate->basis() != v1::BASIS_REEXPORT && !ledger::is_mixed_production(event)) ||
         !ledger::acts_for(facts::RulesView(state, signer.ledger_time).context(), signer.party, certificate->exporter()))
       return std::nullopt;
     return fill(event);
@@ -63,8 +75,10 @@ struct EventAllocation {
       return std::nullopt;
     Allocation allocation = choose_lots(state, signer, demand, candidates);
     if (allocation.refusal) return allocation;
+    event.set_allocated(true);
     event.clear_sources();
     ledger::OriginSet origins;
+    if (!demand.mined_origin.empty()) origins.known.insert(demand.mined_origin);
     for (const AllocatedLot& one : allocation.lots) {
       if (one.taken == 0) continue;
       v1::Source& source = *event.add_sources();
@@ -91,8 +105,14 @@ StockDemand demand_of(const StateReader& state, const v1::Event& event) {
           std::clamp<std::int64_t>(source.weight_centicarats(), 0, ledger::kWeightMaxCenticarats);
     return demand;
   };
+  const auto of_certificate = [&](const auto& details) {
+    StockDemand demand = common(details, details.issue_day(), details.exporter_trader());
+    demand.weight = weight_to_allocate(details);
+    demand.mined_origin = details.mined_origin();
+    return demand;
+  };
   const v1::CertificateIssue& issue = event.certificate_issue();
-  StockDemand demand = common(issue, issue.issue_day(), issue.exporter_trader());
+  StockDemand demand = of_certificate(issue);
   if (states_origin(issue)) demand.origins = ledger::origins_of(issue);
   if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off)) {
     demand = common(write_off, write_off.write_off_day(), write_off.trader());
@@ -100,7 +120,7 @@ StockDemand demand_of(const StateReader& state, const v1::Event& event) {
     demand.takes_imports = write_off.kind() != v1::WRITE_OFF_KIND_NEVER_THERE;
   } else if (v1::CorrectCertificate correction;
              event.other().UnpackTo(&correction) && is_record_id(correction.number())) {
-    demand = common(correction, correction.issue_day(), correction.exporter_trader());
+    demand = of_certificate(correction);
     demand.corrected = ledger::Transaction(state).find<v1::CertificateRecord>(correction.number());
   }
   return demand;
@@ -108,12 +128,13 @@ StockDemand demand_of(const StateReader& state, const v1::Event& event) {
 
 bool asks_for_allocation(const v1::Event& event) {
   const auto asks = [](const auto& message) { return message.allocated() && message.sources().empty(); };
-  if (!event.has_other())
-    return event.certificate_issue().basis() == v1::BASIS_REEXPORT && asks(event.certificate_issue());
+  if (const v1::CertificateIssue& issue = event.certificate_issue(); !event.has_other())
+    return issue.basis() == v1::BASIS_REEXPORT ? asks(issue)
+                                               : ledger::has_imported_goods(issue) && issue.sources().empty();
   if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off)) return asks(write_off);
   v1::CorrectCertificate correction;
   if (!event.other().UnpackTo(&correction) || !correction.allocated()) return false;
-  std::int64_t open = correction.weight_centicarats();
+  std::int64_t open = weight_to_allocate(correction);
   for (const v1::Source& source : correction.sources()) {
     if (source.weight_centicarats() < 0 || source.weight_centicarats() >= open) return false;
     open -= source.weight_centicarats();

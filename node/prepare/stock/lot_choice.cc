@@ -10,9 +10,11 @@
 
 #include "node/facts/concerns/assessor.h"
 #include "node/facts/rules_view.h"
+#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/participants.h"
+#include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
 #include "node/prepare/stock/later_draws.h"
@@ -64,6 +66,7 @@ class LotChoice {
   /// If its stock is short, that basis may be the mistake.
   [[nodiscard]] bool may_be_own_production() const {
     const auto is_import = [](const AllocatedLot& one) { return one.taken > 0 && one.lot.day; };
+    if (!demand_.mined_origin.empty()) return false;
     if (!demand_.takes_imports || (missing() == 0 && std::ranges::none_of(result_.lots, is_import))) return false;
     const auto party = ledger::Transaction(state_).find<v1::ParticipantRecord>(search_.participant);
     if (!party || (party->role() != "producer" && party->role() != "both")) return false;
@@ -228,7 +231,7 @@ class LotChoice {
     auto import = records.find<v1::CertificateRecord>(candidate.id);
     if (!import) return std::nullopt;
     // A later re-export may descend from the corrected one, which the rules would refuse.
-    if (demand_.corrected && demand_.corrected->drawn_centicarats() > 0 && import->basis() == v1::BASIS_REEXPORT &&
+    if (demand_.corrected && demand_.corrected->drawn_centicarats() > 0 && !import->sources().empty() &&
         import->issued_ms() >= demand_.corrected->issued_ms())
       return std::nullopt;
     // An import's sources never give it a stop, and following them can take hundreds of reads.
@@ -312,6 +315,8 @@ class LotChoice {
                                : ". For goods that left before an embargo, name their lots."));
     if (later_draw_) describe_later_draw(*later_draw_, message);
     if (!result_.producer.empty()) message.add_remedy(own_production_advice(result_.producer));
+    if (!result_.producer.empty() && !demand_.is_write_off && !demand_.corrected)
+      message.add_remedy(ledger::advice_on_mixing(ledger::newest_rules(state_).number()));
     if (omits_supplements_)
       message.add_remedy(
           "Carats that may be from later supplements are left out. If they had arrived by then, name their lots.");

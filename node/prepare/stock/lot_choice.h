@@ -36,6 +36,7 @@ struct StockDemand {
   /// True if `day` is the office's current day. Every lot has then arrived, even one that was dated in another time
   /// zone.
   bool is_today = false;
+  std::string mined_origin = {};  ///< Set if the weight is the imported part of mixed production.
 };
 
 /// REQUIRES: the weight, the trader and the origins are well-formed.

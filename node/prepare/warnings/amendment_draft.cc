@@ -30,6 +30,8 @@ std::optional<AmendmentDraft> amendment_draft(const StateReader& state, const v1
   *after.mutable_hs_lines() = details.hs_lines();
   *after.mutable_sources() = details.sources();
   after.set_allocated(details.allocated());
+  after.set_mined_centicarats(details.mined_centicarats());
+  after.set_mined_origin(details.mined_origin());
   ledger::OriginSet origins = ledger::listed_origins(details);
   if (origins.empty()) origins.has_unknown = true;
   ledger::set_origins(after, origins);

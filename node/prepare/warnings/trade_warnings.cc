@@ -79,6 +79,7 @@ void warn_of_further_origins(const EventCheck& check, const v1::CertificateRecor
   const auto inherited = facts::origins_of_sources(check.state, certificate.sources());
   if (!inherited) return;
   accepted.add(*inherited);
+  accepted.known.insert(certificate.mined_origin());
   const ledger::OriginSet further = ledger::listed_origins(certificate).without(accepted);
   if (further.empty()) return;
   check.warn("further_origins",
@@ -98,6 +99,7 @@ void warn_before_issue(const EventCheck& check, const v1::CertificateIssue& issu
     ledger::set_origins(certificate, ledger::listed_origins(issue));
     *certificate.mutable_sources() = issue.sources();
     certificate.set_allocated(issue.allocated());
+    certificate.set_mined_origin(issue.mined_origin());
     warn_of_further_origins(check, certificate, {});
   }
   warn_of_unknown_origin(check, certificate);

@@ -23,6 +23,20 @@
 #include "proto/text/message_json.h"
 
 namespace kimberlite::registers {
+namespace {
+
+/// Gives a row that states no basis the one that its imported weight implies.
+void follow_imported_weight(ImportLine& line, ValueMarks& marks) {
+  if (!line.event || line.event->certificate_issue().imported_centicarats() == 0) return;
+  const auto mark = marks.find("basis");
+  if (mark == marks.end() || (mark->second != ValueMark::kDerived && mark->second != ValueMark::kDefault)) return;
+  v1::CertificateIssue& issue = *line.event->mutable_certificate_issue();
+  issue.set_basis(issue.imported_centicarats() == issue.weight_centicarats() ? v1::BASIS_REEXPORT
+                                                                             : v1::BASIS_PRODUCTION);
+  mark->second = ValueMark::kDerived;
+}
+
+}  // namespace
 
 CertificateRows::CertificateRows(RegisterColumns& columns, CompanyCells& companies,
                                  const ParticipantNames& participants, SheetReading& reading)
@@ -113,6 +127,7 @@ ImportLine CertificateRows::finish(Draft& draft, std::map<std::uint64_t, ImportL
       continue;
     if (auto fault = empty_measurement_fault(input.column, line.number, reading_)) reject_line(line, *std::move(fault));
   }
+  follow_imported_weight(line, draft.marks);
   settle_missing_sources(line, draft.marks, draft.first_row, columns_, reading_);
   if (line.event && draft.shipment.fields.contains(kShipDateKey)) read_shipment(draft);
   if (draft.shipment.event) shipments.emplace(line.number, std::move(draft.shipment));

@@ -32,7 +32,7 @@ std::optional<std::int32_t> day_of_allocation(const ImportLine& line) {
   };
   if (v1::StockWriteOff event; line.event->other().UnpackTo(&event)) return day_if_open(event, event.write_off_day());
   const v1::CertificateIssue& issue = line.event->certificate_issue();
-  return issue.basis() == v1::BASIS_REEXPORT ? day_if_open(issue, issue.issue_day()) : std::nullopt;
+  return day_if_open(issue, issue.issue_day());
 }
 
 /// A stored map may ignore a column about which the user was never asked.
@@ -68,9 +68,12 @@ void settle_missing_sources(ImportLine& line, ValueMarks& marks, const Row& row,
                             SheetReading& reading) {
   if (!line.event || !line.event->has_certificate_issue() || !can_allocate(reading.rules_version)) return;
   v1::CertificateIssue& issue = *line.event->mutable_certificate_issue();
-  if (issue.basis() != v1::BASIS_REEXPORT || !issue.sources().empty() || line.filled_fields->contains(kAllocatedKey))
+  const bool is_mixed = issue.basis() == v1::BASIS_PRODUCTION && issue.imported_centicarats() != 0;
+  if ((issue.basis() != v1::BASIS_REEXPORT && !is_mixed) || !issue.sources().empty() ||
+      line.filled_fields->contains(kAllocatedKey))
     return;
-  const std::string_view answer = answer_in(reading.map.rows, kRowsWithoutSources);
+  // An imported weight without sources asks for them by itself.
+  const std::string_view answer = is_mixed ? kAllocate : answer_in(reading.map.rows, kRowsWithoutSources);
   if (answer.empty())
     reading.ask_nonblocking(
         "rows", kRowsWithoutSources, "no_sources", {{"line", line.number}},
@@ -84,7 +87,7 @@ void settle_missing_sources(ImportLine& line, ValueMarks& marks, const Row& row,
   boost::json::object filled = *line.filled_fields;
   filled[kAllocatedKey] = true;
   line.filled_fields = std::make_shared<const boost::json::object>(std::move(filled));
-  marks.emplace(kAllocatedKey, ValueMark::kAnswer);
+  marks.emplace(kAllocatedKey, is_mixed ? ValueMark::kDerived : ValueMark::kAnswer);
 }
 
 void order_for_allocation(std::vector<ImportLine>& lines) {

@@ -70,7 +70,17 @@ export const issuingTexts = {
   basis_question: 'Where do the diamonds come from?',
   basis_production: 'Own production',
   basis_reexport: 'Re-export',
+  basis_mixed: 'Own production mixed with imports',
   basis_missing: 'Choose own production or re-export.',
+  field_imported_carats: 'Imported weight',
+  field_mined_carats: 'Weight of the mined part',
+  field_mined_origin: 'Origin of the mined part',
+  paper_mined_part: 'Mined part',
+  imported_weight_hint: 'The carats that came from other countries. The rest counts as your own production.',
+  imported_weight_missing: 'Enter how many of the carats were imported.',
+  imported_weight_whole:
+      'The imported weight must be less than the whole weight. Goods that were all imported are a re-export.',
+  mined_rest: 'Own production: {weight}',
   origin_country_missing: 'Enter the country where the diamonds were mined.',
   origin_more: 'Add another country of origin',
   origin_zone_hint:
