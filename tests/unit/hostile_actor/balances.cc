@@ -22,18 +22,28 @@ void parse_into(std::map<std::string, Record>& records, std::string_view prefix,
     must(records[entry->first.substr(prefix.size())].ParseFromString(entry->second));
 }
 
-template <typename Lines>
-std::int64_t weight_of(const Lines& lines) {
-  std::int64_t sum = 0;
-  for (const auto& line : lines) sum += line.weight_centicarats();
-  return sum;
+/// Production has a mined part and its origin exactly if it has sources. A lost certificate has passed its sources on.
+void check_parts(const v1::CertificateRecord& record, Breaches& breaches) {
+  const std::int64_t mined = record.mined_centicarats();
+  const bool is_mixed =
+      record.basis() == v1::BASIS_PRODUCTION && (record.replaced_by().empty() ? !record.sources().empty() : mined != 0);
+  if (is_mixed ? mined <= 0 : mined != 0 || !record.mined_origin().empty())
+    breaches.emplace("parts", record.number() + " has a mined part that contradicts its basis or sources");
+  if (!is_mixed) return;
+  const bool is_own_territory =
+      record.mined_origin() == record.exporter() ||
+      // GL is EC's, and ZA can merge into EC.
+      (record.exporter() == "EC" && (record.mined_origin() == "GL" || record.mined_origin() == "ZA"));
+  if (!is_own_territory || !origin_list(record).contains(record.mined_origin()))
+    breaches.emplace("parts", record.number() + " lacks an own origin for its mined part");
 }
 
 void check_own_figures(const v1::CertificateRecord& record, Breaches& breaches) {
   const std::int64_t weight = record.weight_centicarats();
-  const bool has_sources = record.basis() == v1::BASIS_REEXPORT && record.replaced_by().empty();
+  const bool has_sources =
+      (record.basis() == v1::BASIS_REEXPORT || record.mined_centicarats() != 0) && record.replaced_by().empty();
   if (weight <= 0 || weight_of(record.hs_lines()) != weight ||
-      weight_of(record.sources()) != (has_sources ? weight : 0))
+      weight_of(record.sources()) != (has_sources ? weight - record.mined_centicarats() : 0))
     breaches.emplace("draws", record.number() + " differs from its sources or goods lines");
   const bool is_received =
       record.state() == v1::CERTIFICATE_STATE_CONFIRMED || record.state() == v1::CERTIFICATE_STATE_CONFIRMED_SHORT;
@@ -66,6 +76,7 @@ void check_draws(const Books& books, Breaches& breaches) {
   };
   for (const auto& [id, record] : books.certificates) {
     check_own_figures(record, breaches);
+    check_parts(record, breaches);
     for (const auto& [source, weight] : live_draws(record)) draw(id, source, weight);
   }
   for (const auto& [id, note] : books.notes) {
@@ -76,7 +87,7 @@ void check_draws(const Books& books, Breaches& breaches) {
   for (const auto& [id, note] : books.export_notes) {
     const v1::CertificateRecord* carrier = &books.certificates.at(id);
     while (!carrier->replaced_by().empty()) carrier = &books.certificates.at(carrier->replaced_by());
-    if (note.released_ms() != 0 ? !is_at_home(*carrier) : weight_of(note.sources()) != carrier->weight_centicarats())
+    if (note.released_ms() != 0 ? !is_at_home(*carrier) : weight_of(note.sources()) != mined_weight(*carrier))
       breaches.emplace("draws", id + " is not covered by its export note");
     if (note.released_ms() == 0)
       for (const v1::NoteDraw& source : note.sources()) draw(id, source.note(), source.weight_centicarats());
@@ -222,6 +233,32 @@ std::map<std::string, std::int64_t> live_draws(const v1::CertificateRecord& cert
   if (!is_at_home(certificate))
     for (const v1::Source& source : certificate.sources()) draws[source.number()] += source.weight_centicarats();
   return draws;
+}
+
+std::int64_t mined_weight(const v1::CertificateRecord& certificate) {
+  if (certificate.basis() != v1::BASIS_PRODUCTION) return 0;
+  return certificate.mined_centicarats() == 0 ? certificate.weight_centicarats() : certificate.mined_centicarats();
+}
+
+bool is_overdue(const Books& books, const v1::CertificateRecord& certificate) {
+  constexpr int kLateEntryDays = 30;
+  const v1::CertificateRecord* first = &certificate;
+  while (!first->replaces().empty()) first = &books.certificates.at(first->replaces());
+  const TimeMs joined{std::max(kGenesisTime.value, books.participants.at(certificate.exporter()).connected_ms())};
+  if (first->issue_day() < day_of(joined)) return false;
+  const auto is_too_old = [](int day, const v1::CertificateRecord& entry) {
+    return day != 0 && day + kLateEntryDays < day_of(TimeMs{entry.issued_ms()});
+  };
+  return certificate.basis() == v1::BASIS_PRODUCTION &&
+         (is_too_old(certificate.issue_day(), certificate) || is_too_old(certificate.ship_day(), *first));
+}
+
+bool was_monitored(const Books& books, const std::string& party, int day) {
+  return std::ranges::any_of(books.measures, [&](const auto& entry) {
+    const v1::MeasureRecord& measure = entry.second;
+    return measure.target() == party && measure.kind() == v1::MEASURE_KIND_MONITORED_EXPORT &&
+           measure.from_ms() <= day * kDayMs && (measure.to_ms() == 0 || measure.to_ms() >= (day + 1) * kDayMs);
+  });
 }
 
 std::string step_name(const v1::HistoryLine& line) {

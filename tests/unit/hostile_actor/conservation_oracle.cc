@@ -21,14 +21,6 @@ using Certificate = v1::CertificateRecord;
 /// Both the period for late entries and the life of a proposal.
 constexpr int kRecentDays = 30;
 
-template <typename Record>
-std::set<std::string> origin_list(const Record& record) {
-  std::set<std::string> origins(record.origins().begin(), record.origins().end());
-  if (!record.origin().empty()) origins.insert(record.origin());
-  if (record.unknown_origin() || origins.empty()) origins.insert("unknown");
-  return origins;
-}
-
 template <typename Messages>
 std::string bytes_of_all(const Messages& messages) {
   std::string bytes;
@@ -40,7 +32,8 @@ std::string declaration_in(const Certificate& record) {
   return absl::StrCat(record.importer(), record.weight_centicarats(), " ", record.value_cents(), " ", record.parcels(),
                       bytes_of_all(record.hs_lines()), bytes_of_all(record.sources()), record.issue_day(),
                       record.zone(), record.expiry_day(), absl::StrJoin(origin_list(record), " "),
-                      record.declared_value().commitment(), record.allocated() ? "allocated" : "");
+                      record.declared_value().commitment(), record.allocated() ? "allocated" : "",
+                      record.mined_centicarats(), record.mined_origin());
 }
 
 std::string shipment_in(const Certificate& record) {
@@ -50,6 +43,19 @@ std::string shipment_in(const Certificate& record) {
 std::string receipt_in(const Certificate& record) {
   return absl::StrCat(record.received_centicarats(), " ", record.received_value_cents(), " ", record.received_parcels(),
                       " ", record.receipt_day(), bytes_of_all(record.received_values()));
+}
+
+/// Returns true if the certificate has more carats or more mined carats, or sends them somewhere new.
+bool covers_more(const Certificate& old, const Certificate& record) {
+  return record.weight_centicarats() > old.weight_centicarats() || mined_weight(record) > mined_weight(old) ||
+         old.importer() != record.importer() || (is_at_home(old) && !is_at_home(record));
+}
+
+bool is_wider(const Certificate& old, const Certificate& record) {
+  std::map<std::string, std::int64_t> earlier = live_draws(old);
+  return covers_more(old, record) || old.zone() != record.zone() ||
+         !std::ranges::includes(origin_list(record), origin_list(old)) ||
+         std::ranges::any_of(live_draws(record), [&](const auto& draw) { return draw.second > earlier[draw.first]; });
 }
 
 bool changes_bookings(const Books& before, const Books& changed) {
@@ -111,6 +117,8 @@ class TransitionCheck {
         check_certificate(before_.certificates.at(id), record);
       else if (record.replaces().empty())
         check_new_certificate(record);
+      else
+        check_replacement(before_.certificates.at(record.replaces()), record);
     }
   }
 
@@ -152,6 +160,19 @@ class TransitionCheck {
       return measure.target() != target || measure.kind() != kind || measure.to_ms() != 0 ||
              (is_witnessed && record.ship_day() <= day_of(TimeMs{measure.from_ms()}));
     });
+  }
+  /// Forgotten production can be issued after an embargo began. The embargo then stops its shipment instead.
+  [[nodiscard]] bool is_issued_before_embargo(const Certificate& record, const std::string& origin) const {
+    const auto* issue = message_as<v1::CertificateIssue>(event_);
+    if (issue == nullptr || issue->basis() != v1::BASIS_PRODUCTION || issue->late_cause().empty()) return false;
+    return record.issue_day() < day_of(now_) &&
+           std::ranges::all_of(
+               before_.measures,
+               [&](const auto& entry) {
+                 const v1::MeasureRecord& measure = entry.second;
+                 return measure.target() != origin || measure.kind() != v1::MEASURE_KIND_EMBARGO_ORIGIN ||
+                        measure.to_ms() != 0 || record.issue_day() <= day_of(TimeMs{measure.from_ms()});
+               });
   }
   [[nodiscard]] bool is_correction() const {
     const std::string name(event_.kind->name);
@@ -209,9 +230,56 @@ class TransitionCheck {
   void check_new_certificate(const Certificate& record) {
     check_sources(Certificate(), record);
     const auto* issue = message_as<v1::CertificateIssue>(event_);
+    if (issue != nullptr) check_stated_parts(*issue, record);
     if (issue == nullptr || !issue->allocated()) return;
     require(record.allocated(), "statement", "passes for tracked");
     require(origin_list(record) == origin_list(*issue), "measure", "lost a declared origin");
+  }
+
+  template <typename Event>
+  void check_stated_parts(const Event& event, const Certificate& record) {
+    require(record.mined_centicarats() == event.mined_centicarats() && record.mined_origin() == event.mined_origin(),
+            "statement", "has an unsigned mined part");
+    require(event.imported_centicarats() == 0 || event.imported_centicarats() == weight_of(record.sources()),
+            "statement", "contradicts its stated imported weight");
+  }
+
+  void check_replacement(const Certificate& lost, const Certificate& record) {
+    require(lost.basis() == record.basis() && mined_weight(lost) == mined_weight(record) &&
+                lost.mined_origin() == record.mined_origin() && origin_list(lost) == origin_list(record) &&
+                lost.allocated() == record.allocated() && live_draws(lost) == live_draws(record),
+            "statement", "covers other goods than the lost certificate");
+  }
+
+  /// Checks the imported part and the dates of production, whichever event changed them.
+  void check_production(const Certificate& old, const Certificate& record) {
+    require(old.basis() == record.basis(), "statement", "changed its basis");
+    if (old.basis() != v1::BASIS_PRODUCTION || !record.replaced_by().empty()) return;
+    if (const auto* event = message_as<v1::CorrectCertificate>(event_);
+        event && old.revision() != record.revision() && event->number() == record.number())
+      check_stated_parts(*event, record);
+    else
+      require(old.mined_centicarats() == record.mined_centicarats() && old.mined_origin() == record.mined_origin(),
+              "statement", "has an unsigned mined part");
+    const bool has_second_key = keys_of(old.exporter()) > 1;
+    require(weight_of(record.sources()) >= weight_of(old.sources()) || has_second_key, "second key",
+            "lowered its imported part");
+    const bool has_left = record.shipped_ms() != 0;
+    if (has_left && old.shipped_ms() == 0)
+      for (const std::string& origin : origin_list(record))
+        require(passes(record, origin, v1::MEASURE_KIND_EMBARGO_ORIGIN), "measure",
+                "left despite the embargo on " + origin);
+    if (!is_overdue(before_, old) && !is_overdue(before_, record)) return;
+    const bool is_redated = old.issue_day() != record.issue_day() ||
+                            (has_left && (old.shipped_ms() == 0 || old.ship_day() != record.ship_day()));
+    if (!is_redated && !(is_correction() && is_wider(old, record))) return;
+    require(has_second_key, "second key",
+            is_overdue(before_, record) ? "shipped, widened or redated overdue production"
+                                        : "made overdue production timely");
+    if (was_monitored(before_, record.exporter(), record.issue_day()) ||
+        (has_left && was_monitored(before_, record.exporter(), record.ship_day())))
+      require(keys_of("WDC") > 0 || record.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL, "expert",
+              is_overdue(before_, record) ? "escaped the expert of its dates" : "was made timely without an expert");
   }
 
   void check_licence(const v1::LicenceRecord& old, const v1::LicenceRecord& licence) {
@@ -247,6 +315,7 @@ class TransitionCheck {
       if (is_connected(side) && std::ranges::count(old.closing(), side) == 0) require_consent(side, "closing");
     check_sources(old, record);
     check_added_carats(old, record);
+    check_production(old, record);
     if (!is_correction()) return;
     require(old.second_papers() == record.second_papers() &&
                 old.contest().SerializeAsString() == record.contest().SerializeAsString(),
@@ -300,8 +369,9 @@ class TransitionCheck {
       require(!takes_more || !import.has_contest(), "consent", "draws on the contested " + source);
       for (const std::string& origin : is_lot ? origin_list(before_.lots.at(source)) : origin_list(import)) {
         require(origin_list(record).contains(origin), "measure", "lacks the origin " + origin);
-        require(!takes_more || passes(record, origin, v1::MEASURE_KIND_EMBARGO_ORIGIN), "measure",
-                "draws on " + origin);
+        require(!takes_more || passes(record, origin, v1::MEASURE_KIND_EMBARGO_ORIGIN) ||
+                    is_issued_before_embargo(record, origin),
+                "measure", "draws on " + origin);
       }
     }
   }
@@ -345,8 +415,7 @@ class TransitionCheck {
 
   void check_widening(const Certificate& old, const Certificate& record) {
     const bool is_recorded = !old.printed_number().empty();
-    const bool is_heavier = record.weight_centicarats() > old.weight_centicarats();
-    const bool grows = is_heavier || old.importer() != record.importer() || (is_at_home(old) && !is_at_home(record));
+    const bool grows = covers_more(old, record);
     bool widens = grows || old.zone() != record.zone();
     for (const std::string& origin : origin_list(old)) {
       if (origin_list(record).contains(origin)) continue;

@@ -3,8 +3,9 @@
 //
 // Besides those of check_balances(), its properties are:
 // - "consent": nobody's statement or stock changes without its signature;
-// - "second key": one key neither changes an old entry nor removes an origin;
-// - "expert": monitored production does not widen without an expert;
+// - "second key": one key does not change an old entry, remove an origin, lower the imported part of production, or
+// ship, widen or redate overdue production;
+// - "expert": monitored production does not widen without an expert, and overdue production needs that of its dates;
 // - "measure": no origin escapes an embargo, or a ban without a stated and allowed exception, and no barred party adds
 // to its trade;
 // - "statement": every added carat has a signed statement, to which the record leads;

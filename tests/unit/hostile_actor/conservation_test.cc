@@ -4,8 +4,10 @@
 #include <absl/strings/str_cat.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -16,6 +18,7 @@
 #include "proto/rules_features.h"
 #include "tests/unit/hostile_actor/conservation_oracle.h"
 #include "tests/unit/hostile_actor/event_tools.h"
+#include "tests/unit/hostile_actor/production_cases.h"
 #include "tests/unit/hostile_actor/random_trade.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/rules_5/correction_events.h"
@@ -44,10 +47,11 @@ struct BrokenRules {
   std::function<void(Books&)> distort{};  ///< Every event also does this to the certificates and lots that it writes.
 };
 
-World conservation_world(std::uint64_t seed) {
+World conservation_world(std::uint64_t seed, TradeFocus focus) {
   return ledger::partial_world([&](v1::Genesis& genesis) {
     if (seed % 3 == 0) make_confidential(genesis);
     genesis.set_rules(seed % 5 == 4 ? 4 : kNewestRulesVersion);
+    if (focus == TradeFocus::kProduction && seed % 5 >= 3) genesis.set_rules(5);
     genesis.mutable_parameters()->set_written_quorum(kSupportersNeeded);
     genesis.clear_lots();
     for (const char* holder : {"BW", "EC", "IN", "AE", "ZA", "GH"})
@@ -66,15 +70,16 @@ Signer signer_for(const v1::MissingSignature& missing) {
 
 class AbusedLedger {
  public:
-  AbusedLedger(std::uint64_t seed, Abuser abuser, BrokenRules broken = {})
+  AbusedLedger(std::uint64_t seed, Abuser abuser, BrokenRules broken = {}, TradeFocus focus = TradeFocus::kAllGoods)
       : abuser_(abuser),
         broken_(std::move(broken)),
+        focus_(focus),
         random_(seed),
         suspect_(std::vector{"BW", "EC", "AE", "GH"}[seed % 4]),
         stolen_(office_key(suspect_, "STOLEN")),
-        world_(conservation_world(seed)),
+        world_(conservation_world(seed, focus)),
         oracle_(world_.state().records()),
-        trade_(world_, oracle_.books(), random_, suspect_) {
+        trade_(world_, oracle_.books(), random_, suspect_, focus) {
     world_.applied = [this](const EnvelopePtr& envelope, const StateChanges& changes) { observe(envelope, changes); };
   }
   // The world's callback points to this object.
@@ -114,10 +119,20 @@ class AbusedLedger {
     return seen;
   }
 
+  /// Returns how often each case of mixed or forgotten production occurred.
+  [[nodiscard]] const std::map<std::string, int>& case_counts() const { return case_counts_; }
+
  private:
   [[nodiscard]] bool has_corrections() const { return has_feature(rules_of(world_), RulesFeature::kCorrections); }
 
+  void put_goods_in_transit() {
+    for (const char* exporter : {"BW", "EC", "AE"}) {
+      const std::string& number = in_transit_.emplace_back(certificate_number(exporter, 1));
+      accept(world_, office_key(exporter), production(world_, number, "IN", 10'000), ship(number));
+    }
+  }
   void upgrade() {
+    if (focus_ == TradeFocus::kProduction && rules_of(world_) == 5) put_goods_in_transit();
     send({root("EC"), event_from({{"action", "rules.begin"}, {"number", kNewestRulesVersion}})});
     world_.advance_days(1);
   }
@@ -152,6 +167,7 @@ class AbusedLedger {
   }
 
   void make_move() {
+    if (!in_transit_.empty() && random_.one_in(30)) trade_.follow(random_.pick(in_transit_));
     if (random_.one_in(40)) return send(trade_.restriction());
     if (!pending_.empty() && random_.one_in(2)) return answer_proposal();
     if (random_.one_in(16)) {
@@ -210,8 +226,22 @@ class AbusedLedger {
     }
   }
 
+  void count_cases(const StateChanges& changes) {
+    Books changed;
+    changed.apply(changes);
+    for (const std::string& name : production_cases(oracle_.books(), changed)) {
+      ++case_counts_[name];
+      const std::string kind = name.substr(0, name.find(':'));
+      for (const auto& [id, record] : changed.certificates) {
+        if (record.has_declared_value()) ++case_counts_[kind + ": confidential value"];
+        if (std::ranges::count(in_transit_, id) > 0) ++case_counts_[kind + ": in transit under version 5"];
+      }
+    }
+  }
+
   void observe(const EnvelopePtr& envelope, StateChanges changes) {
     break_rules(changes);
+    if (focus_ == TradeFocus::kProduction) count_cases(changes);
     const v1::Event& event = envelope->envelope().events(0);
     const Signer signer{envelope->envelope().participant(), find_named_key(envelope->key().view())};
     oracle_.observe(signer, envelope, changes, world_.now(), has_corrections());
@@ -230,6 +260,7 @@ class AbusedLedger {
 
   Abuser abuser_;
   const BrokenRules broken_;
+  const TradeFocus focus_;
   RandomSource random_;
   const std::string suspect_;
   const Signer stolen_;
@@ -239,6 +270,8 @@ class AbusedLedger {
   std::vector<std::string> proposed_;
   std::vector<std::string> pending_;  ///< The corrections that await an attempt to sign them.
   std::set<std::string> accepted_;
+  std::vector<std::string> in_transit_;  ///< The shipments that were under way when version 5 ended.
+  std::map<std::string, int> case_counts_;
   std::string log_;
 };
 
@@ -279,10 +312,30 @@ TEST(Conservation, HoldsIfEverybodySignsAnything) {
     EXPECT_TRUE(seen.contains("applied " + v1::StepKind_Name(step))) << v1::StepKind_Name(step);
 }
 
-bool oracle_finds(const char* property, Abuser abuser, const BrokenRules& broken, const char* fault = "") {
+TEST(Conservation, HoldsForMixedAndForgottenProduction) {
+  const std::vector abusers{Abuser::kEverybody, Abuser::kThief, Abuser::kEverybody, Abuser::kParty,
+                            Abuser::kEverybody, Abuser::kThief, Abuser::kEverybody};
+  std::map<std::string, int> counts;
+  for (std::uint64_t seed = 0; seed < (is_full_run() ? 840U : 20U); ++seed) {
+    AbusedLedger history(seed, abusers[seed % abusers.size()], {}, TradeFocus::kProduction);
+    EXPECT_EQ(history.play(), Breaches()) << "seed " << seed << "\n" << history.log();
+    for (const auto& [name, count] : history.case_counts()) counts[name] += count;
+  }
+  for (const char* name : {"named sources", "allocated sources", "source of own origin", "import as source",
+                           "export note", "export note redrawn", "sources added", "imported part removed",
+                           "carats moved to the mined part", "carats moved to the imported part", "voided", "revived",
+                           "replaced", "returned", "re-exported", "confidential value", "in transit under version 5"})
+    EXPECT_GT(counts[absl::StrCat("mixed: ", name)], 0) << name;
+  for (const char* name : {"issued", "shipped by correction", "backdated", "confidential value"})
+    EXPECT_GT(counts[absl::StrCat("forgotten: ", name)], 0) << name;
+  for (const auto& [name, count] : counts) RecordProperty(name, count);
+}
+
+bool oracle_finds(const char* property, Abuser abuser, const BrokenRules& broken, const char* fault = "",
+                  TradeFocus focus = TradeFocus::kAllGoods) {
   constexpr std::uint64_t kBrokenSeedsMax = 100;
   for (std::uint64_t seed = 0; seed < kBrokenSeedsMax; ++seed)
-    if (const Breaches found = AbusedLedger(seed, abuser, broken).play();
+    if (const Breaches found = AbusedLedger(seed, abuser, broken, focus).play();
         found.contains(property) && found.at(property).contains(fault))
       return true;
   return false;
@@ -327,6 +380,17 @@ TEST(ConservationWithBrokenRules, FaultyWriteOffIsFound) {
     if (record.written_off_centicarats() > 0) record.set_received_centicarats(record.drawn_centicarats() + 1);
   };
   EXPECT_TRUE(oracle_finds("overdrawn", Abuser::kEverybody, {.spoil = lower_receipt}));
+}
+
+TEST(ConservationWithBrokenRules, FaultyProductionIsFound) {
+  const auto finds = [](const char* property, const char* fault, const BrokenRules& broken) {
+    EXPECT_TRUE(oracle_finds(property, Abuser::kEverybody, broken, fault, TradeFocus::kProduction)) << fault;
+  };
+  finds("second key", "imported part", {.waived_role = v1::SIGNER_ROLE_SECOND_KEY});
+  finds("second key", "overdue", {.waived_role = v1::SIGNER_ROLE_SECOND_KEY});
+  finds("expert", "its dates", {.waived_role = v1::SIGNER_ROLE_EXPERT});
+  finds("parts", "contradicts", {.spoil = [](auto& record) { record.clear_mined_centicarats(); }});
+  finds("parts", "own origin", {.spoil = [](auto& record) { record.clear_mined_origin(); }});
 }
 
 TEST(ConservationWithBrokenRules, LostDeclarationIsFound) {

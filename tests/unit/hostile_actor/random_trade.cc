@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "tests/unit/hostile_actor/event_tools.h"
+#include "tests/unit/hostile_actor/random_production.h"
 #include "tests/unit/rules_4/partial_world.h"
 #include "tests/unit/rules_5/correction_events.h"
 #include "tests/unit/rules_5/stock_events.h"
@@ -39,8 +40,9 @@ v1::Event caused(const char* action, const std::string& number) {
 
 }  // namespace
 
-RandomTrade::RandomTrade(const World& world, const Books& books, RandomSource& random, std::string suspect)
-    : world_(world), books_(books), random_(random), suspect_(std::move(suspect)) {}
+RandomTrade::RandomTrade(const World& world, const Books& books, RandomSource& random, std::string suspect,
+                         TradeFocus focus)
+    : world_(world), books_(books), random_(random), suspect_(std::move(suspect)), focus_(focus) {}
 
 std::string RandomTrade::any_party() {
   return random_.one_in(3) ? suspect_
@@ -73,7 +75,31 @@ Signer RandomTrade::office_for(const std::string& side, const std::string& other
   return office_key(books_.acting(books_.participants.at(side).unconnected() ? other : side));
 }
 
+bool RandomTrade::is_in_focus(const v1::CertificateRecord& record) const {
+  return focus_ == TradeFocus::kProduction && record.basis() == v1::BASIS_PRODUCTION;
+}
+
+// An export note that also covers the imported part must be refused.
+std::int64_t RandomTrade::noted_weight(std::int64_t weight, std::int64_t mined) {
+  return mined == 0 || random_.one_in(8) ? weight : mined;
+}
+
+Move RandomTrade::new_production() {
+  std::string exporter = random_.pick<std::string>({suspect_, suspect_, "BW", "GH"});
+  if (const auto current = record_or_empty<v1::CertificateRecord>(world_, current_); current.received_ms() != 0)
+    exporter = books_.acting(current.importer());
+  current_ = certificate_number(exporter, ++serial_);
+  const auto importer = random_.pick<std::string>({"EC", "IN", "AE", "BW", "AO"});
+  v1::CertificateIssue event = production(world_, current_, importer, kUsualWeight);
+  // Older rules versions refuse these entries, and need some goods that are in transit when the version changes.
+  const int chances = rules_of(world_) < kNewestRulesVersion ? 1 : 6;
+  if (random_.below(8) < chances) mix_in(random_, books_, any_source(exporter), event);
+  if (random_.below(24) < chances) enter_late(random_, event);
+  return {office_key(exporter), event_of(event)};
+}
+
 Move RandomTrade::new_certificate() {
+  if (focus_ == TradeFocus::kProduction && !random_.one_in(4)) return new_production();
   std::string exporter = any_party();
   std::string importer = any_party();
   // Goods that go back and forth give the chance of a cycle.
@@ -150,9 +176,11 @@ Move RandomTrade::exporter_step(const v1::CertificateRecord& record) {
       if (record.exporter() == "BW" && !books_.notes.empty() && !books_.export_notes.contains(id) &&
           !random_.one_in(4)) {
         v1::ExportNote note;
-        set_draw(*note.add_sources(), any_record(random_, books_.notes).id(), record.weight_centicarats());
+        const std::int64_t weight = noted_weight(record.weight_centicarats(), record.mined_centicarats());
+        set_draw(*note.add_sources(), any_record(random_, books_.notes).id(), weight);
         return {office, with(note, {{"number", id}})};
       }
+      if (is_in_focus(record) && is_overdue(books_, record) && !random_.one_in(4)) return {office, amendment(record)};
       if (world_.today() > record.expiry_day()) return {office, expire(id)};
       return {office, random_.one_in(6) ? void_certificate(id) : ship(id)};
     case v1::CERTIFICATE_STATE_SHIPPED:
@@ -290,6 +318,9 @@ Move RandomTrade::write_off() {
 
 boost::json::object RandomTrade::decision() {
   const std::string motion = absl::StrCat("MO-", ++serial_);
+  // Afterwards, only production with an earlier date needs the expert.
+  if (focus_ == TradeFocus::kProduction && books_.measures.at("M-GH-2006A").to_ms() == 0 && random_.one_in(2))
+    return {{"action", "measure.lift"}, {"id", "M-GH-2006A"}, {"decision", "compliant"}, {"motion", motion}};
   if (random_.one_in(5))
     return {{"action", "measure.impose"},
             {"id", motion},
@@ -399,16 +430,31 @@ void RandomTrade::change_field(const v1::CertificateRecord& record, v1::CorrectC
   }
 }
 
+void RandomTrade::change_production(const v1::CertificateRecord& record, v1::CorrectCertificate& event) {
+  if (record.state() == v1::CERTIFICATE_STATE_ISSUED && is_overdue(books_, record) && !random_.one_in(4))
+    state_shipment(random_, world_.today(), event);
+  else if (random_.one_in(5))
+    change_dates(random_, world_.today(), event);
+  else
+    change_parts(random_, books_, any_source(record.exporter()), event);
+}
+
 v1::Event RandomTrade::amendment(const v1::CertificateRecord& record) {
   v1::CorrectCertificate event;
   amend_certificate(world_, record.number(), {}).other().UnpackTo(&event);
   event.clear_encrypted_value();
   if (event.value_cents() == 0) event.set_value_cents(kValue);
-  for (int count = 1 + random_.below(2); count > 0; --count) change_field(record, event);
+  if (is_in_focus(record) && !random_.one_in(4))
+    change_production(record, event);
+  else
+    for (int count = 1 + random_.below(2); count > 0; --count) change_field(record, event);
   event.mutable_hs_lines(0)->set_weight_centicarats(event.weight_centicarats());
   event.mutable_hs_lines(0)->set_value_cents(event.value_cents());
-  if (random_.one_in(record.exporter() == "BW" ? 3 : 30))
-    set_draw(*event.add_notes(), any_record(random_, books_.notes).id(), event.weight_centicarats());
+  const bool needs_notes = is_in_focus(record) && books_.export_notes.contains(record.number());
+  if (random_.one_in(record.exporter() == "BW" ? 3 : 30) || (needs_notes && random_.one_in(2))) {
+    const std::int64_t weight = noted_weight(event.weight_centicarats(), event.mined_centicarats());
+    set_draw(*event.add_notes(), any_record(random_, books_.notes).id(), weight);
+  }
   event.set_with_receipt(random_.one_in(record.received_ms() != 0 ? 2 : 20));
   event.set_revive(is_at_home(record) != random_.one_in(10));
   return make_event(event);
@@ -423,6 +469,7 @@ Move RandomTrade::correction() {
   const v1::HistoryLine* step = latest_step_line(record);
   const Signer latest = step == nullptr ? author : office_key(books_.acting(step->by()));
   if (step != nullptr && random_.one_in(3)) return {latest, undo_step(world_, id, step_name(*step))};
+  if (is_in_focus(record) && random_.one_in(2)) return {author, amendment(record)};
   const std::int64_t weight = near(record.weight_centicarats());
   if (random_.one_in(record.received_ms() != 0 ? 3 : 30)) {
     if (!record.deliveries().empty() && !random_.one_in(3))
