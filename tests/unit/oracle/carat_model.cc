@@ -1,6 +1,7 @@
 #include "tests/unit/oracle/carat_model.h"
 
 #include <absl/strings/str_cat.h>
+#include <absl/strings/str_join.h>
 
 #include <algorithm>
 #include <ranges>
@@ -22,8 +23,8 @@ namespace {
 using boost::json::object;
 using enum v1::CertificateState;
 
-std::int64_t stated_weight(const object& event) {
-  std::string digits = "0" + text_at(event, "carats");
+std::int64_t stated_weight(const object& event, const char* field = "carats") {
+  std::string digits = "0" + text_at(event, field);
   std::erase(digits, '.');
   return std::stoll(digits);
 }
@@ -37,12 +38,25 @@ bool has_flag(const object& event, const char* field) {
   return event.contains(field) && event.at(field).as_bool();
 }
 
-repairability::Draws stated_draws(const object& event) {
+repairability::Draws stated_draws(const object& event, const char* list = "sources", const char* name = "number") {
   repairability::Draws draws;
-  if (event.contains("sources"))
-    for (const auto& source : event.at("sources").as_array())
-      draws[text_at(source.as_object(), "number")] += stated_weight(source.as_object());
+  if (event.contains(list))
+    for (const auto& source : event.at(list).as_array())
+      draws[text_at(source.as_object(), name)] += stated_weight(source.as_object());
   return draws;
+}
+
+std::set<std::string> stated_origins(const object& event) {
+  std::set<std::string> origins;
+  if (event.contains("origins"))
+    for (const auto& origin : event.at("origins").as_array()) origins.emplace(origin.as_string());
+  if (const std::string origin = text_at(event, "origin"); !origin.empty()) origins.insert(origin);
+  if (has_flag(event, "unknown_origin")) origins.insert("unknown");
+  return origins;
+}
+
+std::string group_name(const std::set<std::string>& origins) {
+  return origins.empty() ? "unknown" : absl::StrJoin(origins, " or ");
 }
 
 std::string calendar_quarter(const std::string& date) {
@@ -57,7 +71,18 @@ bool covers_no_goods(v1::CertificateState state) {
 }  // namespace
 
 CaratModel::CaratModel(const v1::Genesis& genesis) {
-  for (const v1::GenesisLot& lot : genesis.lots()) lots_[lot.lot()] = {lot.holder(), lot.weight_centicarats()};
+  for (const v1::GenesisLot& lot : genesis.lots()) {
+    lots_[lot.lot()] = {lot.holder(), lot.weight_centicarats()};
+    lot_origins_[lot.lot()] = {lot.origin()};
+  }
+}
+
+bool CaratModel::Shipment::holds_sources() const {
+  return !covers_no_goods(state) && state != CERTIFICATE_STATE_RETURNED;
+}
+
+bool CaratModel::Shipment::has_left() const {
+  return !covers_no_goods(state) && state != CERTIFICATE_STATE_ISSUED && state != CERTIFICATE_STATE_PENDING_COAPPROVAL;
 }
 
 void CaratModel::apply(const repairability::AcceptedEnvelope& accepted, const test::World& world) {
@@ -82,6 +107,7 @@ void CaratModel::apply(const repairability::AcceptedEnvelope& accepted, const te
 void CaratModel::take_effect(const object& event, const std::string& id, const test::World& world) {
   const std::string action = text_at(event, "action");
   if (action == "stock.add") lots_[text_at(event, "lot")] = {text_at(event, "holder"), stated_weight(event)};
+  if (action == "stock.add") lot_origins_[text_at(event, "lot")] = stated_origins(event);
   if (action == "stock.write_off") write_offs_[text_at(event, "id")] = stated_draws(event);
   if (action == "correct.write_off") write_offs_.erase(text_at(event, "id"));
   if (!world.state().contains("certificate/" + id)) return;
@@ -113,6 +139,7 @@ void CaratModel::restate(Shipment& shipment, const object& event) const {
     shipment.exporter = stated_or(event, "exporter", text_at(event, "actor"));
     shipment.importer = text_at(event, "actor");
   }
+  if (action == "export.note") shipment.mined.notes = stated_draws(event, "sources", "note");
   // Only the events that state a certificate's details have goods lines.
   if (!event.contains("hs")) return;
   if (std::exchange(shipment.weight, stated_weight(event)) != stated_weight(event) && has_flag(event, "with_receipt"))
@@ -120,6 +147,19 @@ void CaratModel::restate(Shipment& shipment, const object& event) const {
   shipment.importer = stated_or(event, "importer", shipment.importer);
   shipment.date = stated_or(event, shipment.is_recorded ? "issue_date" : "ship_date", shipment.date);
   if (event.contains("sources")) shipment.draws = stated_draws(event);
+  if (auto origins = stated_origins(event); !origins.empty()) shipment.origins = std::move(origins);
+  if (action == "cert.issue" || action == "correct.certificate") restate_parts(shipment, event);
+}
+
+// These two events state both parts in full, so a missing field means that there is no such part.
+void CaratModel::restate_parts(Shipment& shipment, const object& event) {
+  if (event.contains("basis")) shipment.is_production = text_at(event, "basis") == "production";
+  shipment.draws = stated_draws(event);
+  shipment.is_allocated = has_flag(event, "allocated");
+  shipment.mined.weight = stated_weight(event, "mined_carats");
+  shipment.mined.origin = text_at(event, "mined_origin");
+  shipment.mined.zone = text_at(event, "zone");
+  if (event.contains("notes")) shipment.mined.notes = stated_draws(event, "notes", "note");
 }
 
 void CaratModel::receive(Shipment& shipment, const object& event) const {
@@ -186,7 +226,7 @@ std::map<std::string, Pile> CaratModel::stock() const {
     }
   };
   for (const auto& [id, shipment] : shipments_)
-    if (!covers_no_goods(shipment.state) && shipment.state != CERTIFICATE_STATE_RETURNED) take(shipment.draws);
+    if (shipment.holds_sources()) take(shipment.draws);
   for (const auto& [id, draws] : write_offs_) take(draws);
   std::erase_if(piles, [](const auto& entry) { return entry.second.free == 0 && entry.second.frozen == 0; });
   return piles;
@@ -195,9 +235,7 @@ std::map<std::string, Pile> CaratModel::stock() const {
 std::map<std::string, std::int64_t> CaratModel::flows() const {
   std::map<std::string, std::int64_t> totals;
   for (const auto& [id, goods] : shipments_) {
-    if (covers_no_goods(goods.state) || goods.state == CERTIFICATE_STATE_ISSUED ||
-        goods.state == CERTIFICATE_STATE_PENDING_COAPPROVAL)
-      continue;
+    if (!goods.has_left()) continue;
     totals[absl::StrCat(goods.exporter, " export ", calendar_quarter(goods.date), " ", goods.importer)] += goods.weight;
     for (const auto& [name, date, weight] : goods.deliveries)
       if (weight != 0)
@@ -206,8 +244,87 @@ std::map<std::string, std::int64_t> CaratModel::flows() const {
   return totals;
 }
 
+std::map<std::string, std::int64_t> CaratModel::mined_exports() const {
+  std::map<std::string, std::int64_t> totals;
+  for (const auto& [id, goods] : shipments_) {
+    if (!goods.is_production || !goods.has_left()) continue;
+    std::int64_t& total = totals[absl::StrCat(goods.exporter, " ", goods.importer, " ", goods.date.substr(0, 7))];
+    total += goods.weight;
+    for (const auto& [source, weight] : goods.draws) total -= weight;
+  }
+  return totals;
+}
+
+std::map<std::string, MinedPart> CaratModel::mined_parts() const {
+  std::map<std::string, MinedPart> parts;
+  for (const auto& [id, goods] : shipments_)
+    if (goods.mined.weight != 0 && goods.holds_sources()) parts[id] = goods.mined;
+  return parts;
+}
+
+bool CaratModel::has_mixed_goods(const std::string& id) const {
+  const auto goods = shipments_.find(id);
+  return goods != shipments_.end() &&
+         (goods->second.mined.weight != 0 ||
+          std::ranges::any_of(goods->second.draws, [&](const auto& draw) { return has_mixed_goods(draw.first); }));
+}
+
+std::int64_t CaratModel::used_weight(const std::string& id) const {
+  std::int64_t used = 0;
+  for (const auto& [other, goods] : shipments_)
+    if (goods.holds_sources() && goods.draws.contains(id)) used += goods.draws.at(id);
+  for (const auto& [other, draws] : write_offs_)
+    if (draws.contains(id)) used += draws.at(id);
+  return used;
+}
+
+// Adds what `weight` of the record's goods consist of. An importer can pass on more than was declared, so `taken` can
+// exceed the record's weight. Such carats, and those of allocated sources, can be of any of the record's origins.
+void CaratModel::add_blend(const std::string& id, double weight, std::int64_t taken, Blend& blend) const {
+  if (lot_origins_.contains(id)) {
+    blend[group_name(lot_origins_.at(id))] += weight;
+    return;
+  }
+  const Shipment& goods = shipments_.at(id);
+  std::int64_t declared = goods.mined.weight;
+  for (const auto& [source, drawn] : goods.draws) declared += drawn;
+  std::int64_t untracked = std::max({goods.weight, declared, taken});
+  const double scale = weight / static_cast<double>(untracked);
+  const auto track = [&](std::int64_t part) {
+    untracked -= part;
+    return scale * static_cast<double>(part);
+  };
+  if (goods.mined.weight != 0) blend[goods.mined.origin] += track(goods.mined.weight);
+  if (!goods.is_allocated)
+    for (const auto& [source, drawn] : goods.draws)
+      add_blend(source, track(drawn), std::max(drawn, used_weight(source)), blend);
+  if (untracked != 0) blend[group_name(goods.origins)] += track(untracked);
+}
+
+std::map<std::string, Blend> CaratModel::mixed_blends() const {
+  std::map<std::string, Blend> blends;
+  for (const auto& [id, goods] : shipments_)
+    if (goods.holds_sources() && has_mixed_goods(id)) add_blend(id, static_cast<double>(goods.weight), 0, blends[id]);
+  return blends;
+}
+
+std::map<std::string, Blend> CaratModel::shipped_blends() const {
+  std::map<std::string, Blend> blends;
+  for (const auto& [id, goods] : shipments_)
+    if (goods.has_left())
+      add_blend(id, static_cast<double>(goods.weight), 0,
+                blends[absl::StrCat(calendar_quarter(goods.date), " ", goods.exporter, " ", goods.importer)]);
+  return blends;
+}
+
 void CaratModel::note_situations(std::set<std::string>& reached) const {
   for (const auto& [id, shipment] : shipments_) {
+    if (shipment.mined.weight != 0) {
+      reached.insert(shipment.is_allocated ? "mixed with allocated sources" : "mixed with named sources");
+      if (!shipment.mined.notes.empty()) reached.insert("mixed with an export note");
+    } else if (has_mixed_goods(id)) {
+      reached.insert("re-export of mixed production");
+    }
     if (shipment.deliveries.empty()) continue;
     const std::string quarter = calendar_quarter(shipment.deliveries.front().date);
     if (quarter != calendar_quarter(shipment.date)) reached.insert("receipt in a later quarter");

@@ -24,6 +24,7 @@ struct Counterpart {
   std::vector<std::string> concerns;
   /// For a task of the importer that ends before its concern does, returns true while the task is open.
   bool (*is_open)(const v1::CertificateRecord&, std::int32_t today){};
+  bool passes_to_exporter{};  ///< True if the exporter has that task in place of an importer that is not connected.
 };
 
 bool awaits_receipt(const v1::CertificateRecord& goods, std::int32_t /*today*/) {
@@ -52,7 +53,7 @@ const std::vector<Counterpart>& counterparts() {
       {"discrepancy", {"seals", "importer_declared", "importer_parcels"}, awaits_office},
       {"duplicate_reported", {"duplicate_reported", "duplicate_answered"}, awaits_receipt},
       {"dispute", {"disputed"}},
-      {"rest_to_come", {"short_delivery"}, awaits_parcel},
+      {"rest_to_come", {"short_delivery"}, awaits_parcel, true},
       {"to_expire", {"expired"}}};
   return kCounterparts;
 }
@@ -144,7 +145,8 @@ void compare_concerns(const std::set<std::string>& listed, const Counterpart& co
     if (std::ranges::none_of(counterpart.concerns, is_raised)) continue;
     if (counterpart.is_open != nullptr &&
         (!counterpart.is_open(goods, world.today()) ||
-         test::record_or_empty<v1::ParticipantRecord>(world, goods.importer()).unconnected()))
+         (!counterpart.passes_to_exporter &&
+          test::record_or_empty<v1::ParticipantRecord>(world, goods.importer()).unconnected())))
       continue;
     // A35 has one row for all uses of a printed number.
     const bool by_number = counterpart.name == "A35" && !goods.printed_number().empty();
@@ -218,6 +220,10 @@ void compare_carats(tables::Database& database, const CaratModel& model, Report&
       "SELECT exporter, 'export', quarter, importer, sum(weight_centicarats) FROM exports GROUP BY 1, 3, 4 UNION ALL "
       "SELECT importer, 'import', quarter, exporter, sum(weight_centicarats) FROM imports GROUP BY 1, 3, 4",
       flows);
+  Rows mined;
+  for (const auto& [route, weight] : model.mined_exports()) mined.push_back(absl::StrCat(route, " ", weight));
+  compare("mined carats",
+          "SELECT exporter, importer, month, sum(mined) FROM odd_departures WHERE mined GROUP BY 1, 2, 3", mined);
   model.note_situations(report.reached);
 }
 

@@ -23,6 +23,7 @@
 #include "proto/base/types.h"
 #include "proto/messages/event.h"
 #include "tests/unit/oracle/comparisons.h"
+#include "tests/unit/oracle/custody_comparisons.h"
 #include "tests/unit/tables/empty_tables.h"
 #include "tests/world/confidential.h"
 #include "tests/world/genesis.h"
@@ -106,6 +107,7 @@ void Oracle::compare(bool repeats_all) {
   const facts::StateView provable([&](std::string_view key) { return world_.state().get(key); });
   facts::Assessor verifier(provable, world_.now());
   std::vector<AssessedCertificate> certificates;
+  std::set<std::string> changed;
   for (const v1::CertificateRecord& record : world_.state().certificates()) {
     facts::Concerns concerns = assessor.of(record);
     for (const facts::Concern& concern : concerns.list) report_.reached.emplace(concern.code());
@@ -115,6 +117,7 @@ void Oracle::compare(bool repeats_all) {
     const bool is_changed = std::exchange(compared_[record.number()], content) != content || repeats_all;
     certificates.push_back({record, std::move(concerns), is_changed});
     if (!is_changed) continue;
+    changed.insert(record.number());
     if (depends_on_changed_tolerance(world_, record)) report_.reached.insert("report under another tolerance");
     const facts::Concerns proven = verifier.of(record);
     for (const facts::Concern& concern : proven.list)
@@ -128,6 +131,8 @@ void Oracle::compare(bool repeats_all) {
     absl::StrAppend(&report_.browser_cases, boost::json::serialize(line), "\n");
   }
   compare_carats(database_, model_, report_);
+  compare_mixed_chains(database_, model_, changed, report_);
+  if (repeats_all) compare_origin_flows(database_, model_, report_);
   compare_certificates(database_, world_, certificates, report_);
 }
 

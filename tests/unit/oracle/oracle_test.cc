@@ -30,8 +30,8 @@ namespace kimberlite::oracle {
 namespace {
 
 constexpr const char* kScenarios = KIMBERLITE_SOURCE_DIR "/tests/unit/oracle/scenarios/";
-constexpr std::uint64_t kRegularSeeds = 6;
-constexpr std::uint64_t kFullRunSeeds = 24;
+constexpr std::uint64_t kRegularSeeds = 7;
+constexpr std::uint64_t kFullRunSeeds = 28;
 constexpr std::size_t kEventsPerComparison = 4;
 
 void expect_agreement(Report& report) {
@@ -72,11 +72,32 @@ TEST(Oracle, SeededHistories) {
     play_seed(seed, kEventsPerComparison, test::is_full_run() ? seed < kRegularSeeds : seed == 1, report);
   expect_agreement(report);
   std::set<std::string> situations = certificate_comparisons();
-  situations.insert({"stock against the model", "flows against the model", "today after rebuilding",
-                     "receipt in a later quarter", "delivery in a later quarter", "contested stock", "unattested stock",
-                     "report under another tolerance", "report_partial", "report_corrected", "importer_confirmed",
-                     "correction_pending", "step_undone", "stock.write_off", "cert.replace", "correct.certificate",
-                     "correct.receipt", "rules.begin"});
+  situations.insert({"stock against the model",
+                     "flows against the model",
+                     "today after rebuilding",
+                     "receipt in a later quarter",
+                     "delivery in a later quarter",
+                     "contested stock",
+                     "unattested stock",
+                     "report under another tolerance",
+                     "report_partial",
+                     "report_corrected",
+                     "importer_confirmed",
+                     "correction_pending",
+                     "step_undone",
+                     "stock.write_off",
+                     "cert.replace",
+                     "correct.certificate",
+                     "correct.receipt",
+                     "rules.begin",
+                     "mined carats against the model",
+                     "mined parts against the model",
+                     "shares against the model",
+                     "origin_flows against the model",
+                     "mixed with named sources",
+                     "mixed with allocated sources",
+                     "mixed with an export note",
+                     "re-export of mixed production"});
   for (const std::string& situation : situations)
     EXPECT_TRUE(report.reached.contains(situation)) << "no history reached: " << situation;
 }
@@ -96,6 +117,18 @@ TEST(Oracle, FindsAnIndicatorThatIgnoresLaterDeliveries) {
   // The variant is right until the second delivery.
   EXPECT_EQ(report.disagreements["A33 against the concerns"],
             "later_delivery.txt, after event 6: \n  unexpected: A33 ZA-0000001");
+}
+
+TEST(Oracle, FindsTablesThatLoseTheMinedPart) {
+  Report report;
+  play_scenario(absl::StrCat(kScenarios, "mixed_production.txt"), report, R"(
+      CREATE TRIGGER lose_mined_part AFTER INSERT ON certificates WHEN NEW.mined_centicarats > 0 BEGIN
+        UPDATE certificates SET mined_origin = 'CI', mined_centicarats = mined_centicarats - 100 WHERE key = NEW.key;
+      END;
+      CREATE TEMP VIEW odd_departures AS
+      SELECT exporter, importer, month, centicarats, centicarats AS mined FROM main.odd_departures)");
+  for (const char* comparison : {"mined carats", "mined parts", "shares"})
+    EXPECT_TRUE(report.disagreements.contains(absl::StrCat(comparison, " against the model"))) << comparison;
 }
 
 TEST(Oracle, FindsAFaultInEachOtherPart) {

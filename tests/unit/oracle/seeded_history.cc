@@ -36,7 +36,8 @@ constexpr auto kSettings =
                                            {.rules = kNewestRulesVersion},
                                            {.rules = 4},
                                            {.rules = kNewestRulesVersion, .is_confidential = true},
-                                           {.rules = 3, .upgrades = true}});
+                                           {.rules = 3, .upgrades = true},
+                                           {.rules = 5, .upgrades = true}});
 constexpr int kTroublesPerPeriod = 60;
 /// The rules refuse most troubles for most certificates, so each is tried on several.
 constexpr int kCertificatesPerTroubleMax = 6;
@@ -67,12 +68,14 @@ bool try_trouble(Offices& offices, const std::string& trouble, const v1::Certifi
       {"$IMPORTER", goods.importer()},
       {"$HUB", random.pick<std::string>({"EC", "IN", "AE"})},
       {"$NEW", absl::StrCat(2'000'000 + offices.accepted().size())},
+      {"$SERIAL", absl::StrCat(200'000 + offices.accepted().size())},
       {"$NEAR", format_hundredths(weight + random.pick<std::int64_t>(
                                                {0, 1, weight / 300, -weight / 200, -weight / 200 - 1, -weight / 100}))},
       {"$MORE", format_hundredths(weight + weight / 4)},
       {"$HALF", format_hundredths(weight / 2)},
       {"$PART", format_hundredths(weight / 4)},
       {"$RECENTLY", format_date(world.today() - random.below(8))},
+      {"$LONG_AGO", format_date(world.today() - 40)},
       {"$STEP", step == nullptr ? "shipment" : test::step_name(*step)}};
   const std::vector<std::string> events = absl::StrSplit(absl::StrReplaceAll(trouble, placeholders), '\n');
   return std::ranges::find_if_not(events, [&](const auto& event) { return enter_typed(offices, event); }) !=
@@ -93,11 +96,10 @@ void make_trouble(Offices& offices, test::RandomSource& random) {
   }
 }
 
-Offices repaired_story(const repairability::Setting& setting, test::RandomSource& random) {
+Offices repaired_story(const repairability::Setting& setting, bool is_about_mixing, test::RandomSource& random) {
   for (;;) {
     const repairability::Mistake mistake = random.pick(repairability::all_mistakes());
-    if ((mistake.needs_version_4 && setting.is_simple()) || (mistake.needs_version_5 && !setting.keeps_stock()))
-      continue;
+    if (!can_happen(setting, mistake) || (is_about_mixing && !mistake.is_about_mixing)) continue;
     auto story = play_story(setting, mistake, random.below(1'000'000U));
     if (!story || story->offices.world().state().certificates().empty()) continue;
     repair(story->offices, story->truth, random);
@@ -109,7 +111,8 @@ Offices repaired_story(const repairability::Setting& setting, test::RandomSource
 
 Offices seeded_history(std::uint64_t seed) {
   test::RandomSource random(seed);
-  Offices offices = repaired_story(kSettings.at(seed % kSettings.size()), random);
+  const repairability::Setting& setting = kSettings.at(seed % kSettings.size());
+  Offices offices = repaired_story(setting, setting.rules == 5, random);
   const test::World& world = offices.world();
   const int new_tolerance_day = world.today() + kToleranceNoticeDays;
   test::must(offices.decide("EC", ledger::event_from({{"action", "rule.change"},

@@ -82,7 +82,10 @@ Item read_certificate(const test::World& world, v1::CertificateRecord record) {
                 .area = record.zone(),
                 .seal = absl::StrJoin(record.seals(), " "),
                 .document = (is_recorded ? record.scan_digest() : record.private_digest())[0],
-                .origins = origins_in(record)};
+                .origins = origins_in(record),
+                .mined = record.mined_centicarats(),
+                .mined_in = record.mined_origin(),
+                .is_allocated = record.allocated()};
   item.first.draws = sources_in(world, record.sources());
   item.receipt = {.day = date_of(record.receipt_day(), record.received_ms()),
                   .weight = record.received_centicarats(),

@@ -17,9 +17,10 @@ bool is_excluded(const Story& story, const std::string& id, const std::string& a
   if (item.receipt.on_paper && story.truth.is_connected(item.first.importer))
     return attempts.contains(absl::StrCat("receipt.record ", id, " ALREADY_CONNECTED"));
   const Fact* notes = item.step(Act::kExportNote);
+  const auto has_left_again = [&](const auto& draw) { return items.at(draw.first).left() < draw.second; };
   return item.state == "RETURNED" && attempts.contains("SOURCE_OVERDRAWN") &&
-         std::ranges::any_of(notes == nullptr ? item.first.draws : notes->draws,
-                             [&](const auto& draw) { return items.at(draw.first).left() < draw.second; });
+         (std::ranges::any_of(item.first.draws, has_left_again) ||
+          (notes != nullptr && std::ranges::any_of(notes->draws, has_left_again)));
 }
 
 bool has_supplement_in_doubtful_quarter(const Story& story) {

@@ -2,6 +2,8 @@
 
 #include <absl/strings/str_cat.h>
 
+#include <algorithm>
+#include <cstdint>
 #include <utility>
 
 namespace kimberlite::repairability {
@@ -71,6 +73,50 @@ Falsify redirect(const char* importer, const char* buyer) {
   };
 }
 
+/// Keeps the weight, and moves a part of the smaller of the first draw and the mined part from one to the other.
+Falsify shift_to_imported(int percent) {
+  return always([=](Fact& fact) {
+    const std::int64_t moved = std::min(fact.mined, fact.draws.begin()->second) * percent / 100;
+    fact.draws.begin()->second += moved;
+    fact.mined -= moved;
+  });
+}
+
+void hide_imported_part(Fact& fact) {
+  fact.draws.clear();
+  fact.origins = {fact.exporter};
+  fact.mined = 0;
+  fact.mined_in.clear();
+  fact.is_allocated = false;
+}
+
+bool invent_imported_part(Fact& fact, const Fact& other) {
+  if (!fact.draws.empty() || other.act != Act::kLot || other.importer != fact.exporter) return false;
+  fact.draws[other.id] = fact.weight / 4;
+  fact.mined = fact.weight - fact.draws[other.id];
+  fact.mined_in = fact.exporter;
+  return true;
+}
+
+void add_wrong_parts(std::vector<Mistake>& mistakes) {
+  const auto add = [&](const char* name, Falsify falsify, bool needs_version_6 = true) {
+    mistakes.push_back({name, Slip::kWrongField, Act::kIssue, std::move(falsify), true, true, needs_version_6, true});
+  };
+  const auto if_mixed = [](Falsify falsify) {
+    return [falsify = std::move(falsify)](Fact& fact, const Fact& other) {
+      return fact.is_mixed() && falsify(fact, other);
+    };
+  };
+  // Version 5 accepts no other entry for such goods.
+  add("mixed production: entered as all mined", if_mixed(always(hide_imported_part)), false);
+  add("mixed production: higher imported part", if_mixed(shift_to_imported(50)));
+  add("mixed production: lower imported part", if_mixed(shift_to_imported(-50)));
+  add("mixed production: higher imported and total weight", if_mixed(scale_weight(105)));
+  add("mixed production: lower imported and total weight", if_mixed(scale_weight(40)));
+  add("mixed production: source", if_mixed(swap_source));
+  add("production: entered as mixed", invent_imported_part);
+}
+
 void add_wrong_fields(std::vector<Mistake>& mistakes) {
   const auto add = [&](const char* subject, Act act, const std::vector<WrongField>& fields, const Condition& suits = {},
                        bool is_paper = false) {
@@ -116,7 +162,7 @@ void add_wrong_fields(std::vector<Mistake>& mistakes) {
   add("production", Act::kIssue, {tenfold, higher, lower, value, area, origin},
       [](const Fact& fact) { return fact.draws.empty(); });
   add("re-export", Act::kIssue, {higher, lower, value, source, shares},
-      [](const Fact& fact) { return !fact.draws.empty(); });
+      [](const Fact& fact) { return fact.own_weight() == 0; });
   add("record", Act::kRecord,
       {tenfold,
        lower,
@@ -187,6 +233,9 @@ std::vector<Mistake> list_mistakes() {
   mistakes.push_back({"write-off: omitted", Slip::kOmission, kWriteOff});
   mistakes.push_back({"write-off: never happened", Slip::kDuplicate, kWriteOff, {}, true, true});
   mistakes.push_back({"opening stock: goods arrived while connecting", Slip::kUndeclaredImport, kReceipt, {}, true});
+  add_wrong_parts(mistakes);
+  mistakes.push_back({"export: forgotten", Slip::kForgottenExport, kIssue});
+  mistakes.push_back({"export: forgotten, and entered with false dates", Slip::kFalseDates, kIssue});
   return mistakes;
 }
 

@@ -16,6 +16,8 @@ enum class Slip : std::uint8_t {
   kWrongEvent,   ///< A step that did not happen is entered, instead of a true one or after it.
   kDuplicate,    ///< The record is entered a second time, with another id.
   kOmission,
+  kForgottenExport,   ///< Production leaves, and nobody notices within the period for late entries.
+  kFalseDates,        ///< Such an export is then entered with the dates of that day.
   kOpeningStock,      ///< The genesis document has a wrong field in a lot.
   kUndeclaredImport,  ///< Goods arrive while their importer connects, and are missing from its opening stock.
 };
@@ -28,7 +30,10 @@ struct Mistake {
   std::function<bool(Fact&, const Fact& other)> falsify{};
   bool needs_version_4{};
   bool needs_version_5{};
+  bool needs_version_6{};
+  bool is_about_mixing{};  ///< True if the true or the wrong entry is mixed production.
 
+  [[nodiscard]] bool forgets_export() const { return slip == Slip::kForgottenExport || slip == Slip::kFalseDates; }
   [[nodiscard]] bool is_about_stock() const { return act <= Act::kWriteOff || slip == Slip::kUndeclaredImport; }
 };
 

@@ -21,6 +21,7 @@ struct Setting {
   /// Returns true if that version knows no unconnected participants, lists of origins or dates of steps.
   [[nodiscard]] bool is_simple() const { return !has_feature(rules, RulesFeature::kOriginSets); }
   [[nodiscard]] bool keeps_stock() const { return has_feature(rules, RulesFeature::kCorrections); }
+  [[nodiscard]] bool states_mixed_production() const { return has_feature(rules, RulesFeature::kMixedProduction); }
 };
 
 struct AcceptedEnvelope {

@@ -29,7 +29,8 @@ Description describe_certificate(const Item& item) {
                                  std::string(1, paper.document))},
           {"buyer", paper.buyer},
           {"origins", absl::StrJoin(paper.origins, " ")},
-          {"sources", list_of(paper.draws)},
+          {"sources", absl::StrCat(list_of(paper.draws), paper.is_allocated ? " allocated" : "", ", mined ",
+                                   paper.mined, " ", paper.mined_in)},
           {"notes", notes == nullptr ? "" : list_of(notes->draws)},
           {"shipment", shipment == nullptr ? "" : absl::StrCat(shipment->day, " ", shipment->seal)},
           {"acknowledgement", acknowledgement == nullptr ? "" : absl::StrCat(acknowledgement->weight)},
@@ -87,7 +88,8 @@ Description describe(const Item& item) {
 }
 
 Parcels::Parcels() {
-  for (const char* holder : {"EC", "IN", "AE"})
+  // The producers BW and GH use their lots only to mix them with their production.
+  for (const char* holder : {"EC", "IN", "AE", "BW", "GH"})
     for (const char* origin : {"BW", "ZA"})
       create({.act = Act::kLot,
               .id = absl::StrCat("OPEN-", holder, "-", origin),

@@ -77,6 +77,13 @@ struct Fact {
   Draws draws{};
   bool on_paper{};          ///< True if the importer was not connected then.
   std::int64_t measured{};  ///< The weight that the office found when it held the goods.
+  std::int64_t mined{};     ///< The exporter's own part of goods that also have draws. It is 0 for all other goods.
+  std::string mined_in{};   ///< The origin of that part.
+  bool is_allocated{};      ///< True if the draws only balance the stock, because nobody knows the true lots.
+
+  [[nodiscard]] bool is_mixed() const { return act == Act::kIssue && mined != 0; }
+  /// Returns the weight that the exporter of an issued certificate has mined.
+  [[nodiscard]] std::int64_t own_weight() const { return draws.empty() ? weight : mined; }
 };
 
 /// A licence, note, lot, write-off or shipment.

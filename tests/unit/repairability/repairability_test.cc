@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <set>
 #include <stdexcept>
@@ -91,8 +92,7 @@ const Mistake& mistake_named(const std::string& name) {
 std::set<std::string> expect_all_repaired(const Setting& setting, int rounds = 1) {
   std::set<std::string> seen;
   for (const Mistake& mistake : all_mistakes()) {
-    if ((mistake.needs_version_4 && setting.is_simple()) || (mistake.needs_version_5 && !setting.keeps_stock()))
-      continue;
+    if (!can_happen(setting, mistake)) continue;
     // Stock has no price, and encryption makes a story five times slower.
     if (mistake.is_about_stock() && setting.is_confidential && !test::is_full_run()) continue;
     Stories stories(setting, mistake);
@@ -121,6 +121,43 @@ TEST(Repairability, EveryMistakeWithPlaintextValues) {
 
 TEST(Repairability, EveryMistakeWithConfidentialValues) {
   expect_all_repaired({.rules = kNewestRulesVersion, .is_confidential = true});
+}
+
+/// Repairs each mistake about mixed or forgotten production `rounds` times, and counts the kinds of goods it was about.
+void repair_production(const Setting& setting, int rounds, std::map<std::string, int>& counts) {
+  for (const Mistake& mistake : all_mistakes()) {
+    if (!can_happen(setting, mistake) || !(mistake.is_about_mixing || mistake.forgets_export())) continue;
+    Stories stories(setting, mistake);
+    for (int round = 0; round < (test::is_full_run() ? 20 * rounds : rounds); ++round) {
+      const Story story = stories.next_repaired();
+      const Item& goods = story.truth.items().at(story.wrong_id);
+      const std::string subject = mistake.is_about_mixing ? "wrong parts: " : "forgotten: ";
+      for (const auto& [name, holds] :
+           std::map<std::string, bool>{{"export note", goods.step(Act::kExportNote) != nullptr},
+                                       {"expert", goods.step(Act::kApproval) != nullptr},
+                                       {"mixed", goods.first.is_mixed()},
+                                       {"allocated", goods.first.is_allocated},
+                                       {"received", goods.receipt.weight != 0},
+                                       {"re-exported", goods.taken != 0},
+                                       {"under version 5", setting.upgrades}})
+        counts[subject + name] += holds ? 1 : 0;
+    }
+  }
+}
+
+TEST(Repairability, MixedAndForgottenProduction) {
+  std::map<std::string, int> counts;
+  repair_production({.rules = kNewestRulesVersion}, 8, counts);
+  repair_production({.rules = 5, .upgrades = true}, 8, counts);
+  repair_production({.rules = 5, .is_confidential = true, .upgrades = true}, 2, counts);
+  for (const auto& [name, count] : counts) {
+    EXPECT_GT(count, 0) << name;
+    RecordProperty(name, count);
+  }
+}
+
+TEST(Repairability, EveryMistakeOfVersion5AfterUpgrade) {
+  expect_all_repaired({.rules = 5, .upgrades = true});
 }
 
 TEST(Repairability, EveryMistakeOfVersion4AfterUpgrade) {
@@ -168,6 +205,7 @@ std::string statistics_of(const Offices& offices, bool lists_lots) {
       "SELECT participant, year, hs, partner, certificates, centicarats, cents FROM goods",
       "SELECT number, importer, quarter, weight_centicarats, value_cents, state, origins FROM exports",
       "SELECT number, importer, quarter, sum(weight_centicarats), sum(value_cents) FROM imports GROUP BY 1, 2, 3",
+      "SELECT exporter, importer, month, sum(mined) FROM odd_departures WHERE mined GROUP BY 1, 2, 3",
       "SELECT participant, origins, owner, sum(left_centicarats) FROM stock WHERE left_centicarats GROUP BY 1, 2, 3"};
   if (lists_lots)
     queries.insert(queries.end(),
@@ -185,9 +223,11 @@ std::string statistics_of(const Offices& offices, bool lists_lots) {
 }
 
 TEST(Repairability, TablesEqualThoseOfHistoryWithoutMistake) {
-  const std::set<std::string> regular{"certificate: importer", "certificate: duplicate", "record: tenfold weight",
-                                      "record: origin",        "receipt: wrong record",  "supplement: value",
-                                      "opening stock: origin"};
+  const std::set<std::string> regular{"certificate: importer",  "certificate: duplicate",
+                                      "record: tenfold weight", "record: origin",
+                                      "receipt: wrong record",  "supplement: value",
+                                      "opening stock: origin",  "mixed production: entered as all mined",
+                                      "export: forgotten"};
   const std::vector<Setting> settings{{.rules = kNewestRulesVersion},
                                       {.rules = kNewestRulesVersion, .is_confidential = true},
                                       {.rules = 4, .upgrades = true}};

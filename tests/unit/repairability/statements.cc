@@ -68,6 +68,9 @@ Event with_paper(const Fact& fact) {
     event.set_importer(fact.importer);
     event.set_exporter_trader(fact.seller);
     event.set_zone(fact.area);
+    event.set_mined_centicarats(fact.mined);
+    event.set_mined_origin(fact.mined_in);
+    event.set_allocated(fact.is_allocated);
     if (fact.act == Act::kIssue) event.set_private_digest(document_digest(fact));
   }
   return event;
@@ -132,7 +135,7 @@ v1::Event write_off_entry(const Fact& fact) {
 v1::Event issue_entry(const Fact& fact, const Occasion& occasion) {
   auto event = with_paper<v1::CertificateIssue>(fact);
   event.set_body(test::default_office(fact.exporter));
-  event.set_basis(fact.draws.empty() ? v1::BASIS_PRODUCTION : v1::BASIS_REEXPORT);
+  event.set_basis(fact.own_weight() != 0 ? v1::BASIS_PRODUCTION : v1::BASIS_REEXPORT);
   if (fact.day < occasion.today) event.set_late_cause(kStatedCause);
   if (occasion.is_simple) {
     if (event.origins_size() == 1 && !event.unknown_origin()) event.set_origin(event.origins(0));

@@ -1,5 +1,6 @@
 #include "tests/unit/repairability/story.h"
 
+#include <algorithm>
 #include <ranges>
 #include <stdexcept>
 #include <utility>
@@ -15,6 +16,13 @@ constexpr int kFactsBeforeMistakeMax = 80;
 constexpr int kFactsAfterMistakeMax = 30;
 /// A quarter, and the period for late entries after it.
 constexpr int kQuarterClosingDays = 125;
+constexpr int kLateEntryDays = 30;
+
+Mixing mixing_for(const Setting& setting, const Mistake& mistake) {
+  if (mistake.is_about_mixing) return Mixing::kOften;
+  if (!setting.states_mixed_production()) return Mixing::kNever;
+  return mistake.forgets_export() ? Mixing::kOften : Mixing::kSometimes;
+}
 
 void enter_truth(Offices& offices, const Fact& fact) {
   if (!offices.enter(fact)) throw std::runtime_error("the rules refuse a true entry:\n" + offices.log());
@@ -27,7 +35,7 @@ class Narrator {
         mistake_(mistake),
         closes_quarter_(seed % 3 == 0),
         random_(~seed),
-        trade_(seed, mistake.act, setting.is_simple(), setting.keeps_stock()),
+        trade_(seed, mistake.act, setting.is_simple(), setting.keeps_stock(), mixing_for(setting, mistake)),
         story_{Offices(setting)} {}
 
   std::optional<Story> play() && {
@@ -38,11 +46,13 @@ class Narrator {
       if (count == kFactsBeforeMistakeMax) return std::nullopt;
       const Fact fact = next_fact();
       if (count < first_chance || !enter_instead(fact)) {
+        if (fact.is_mixed() && !setting_.states_mixed_production()) return std::nullopt;
         enter_truth(story_.offices, fact);
         if (count >= first_chance) enter_after(fact);
       }
     }
     go_on();
+    if (mistake_.forgets_export() && !notice_forgotten_export()) return std::nullopt;
     story_.truth = trade_.parcels();
     if (differences(story_.offices.world(), story_.truth).empty()) return std::nullopt;
     react_to_ledger();
@@ -60,11 +70,31 @@ class Narrator {
   }
 
   void declare_wrong_lot() {
-    Fact lot = trade_.parcels().items().at(random_.pick(trade_.parcels().ids())).first;
+    std::vector<std::string> ids = trade_.parcels().ids();
+    // A producer's lot is seldom drawn on, so a mistake in it would have no consequences.
+    std::erase_if(ids, [](const std::string& id) { return id.starts_with("OPEN-BW") || id.starts_with("OPEN-GH"); });
+    Fact lot = trade_.parcels().items().at(random_.pick(ids)).first;
     mistake_.falsify(lot, {});
     story_.offices = Offices(setting_, lot);
     story_.wrong_id = lot.id;
     trade_.follow(lot.id);
+  }
+
+  /// Lets the period for late entries pass. Returns false if the goods never left, or if the false entry is refused.
+  bool notice_forgotten_export() {
+    const Item& item = trade_.parcels().items().at(story_.wrong_id);
+    if (item.step(Act::kShipment) == nullptr) return false;
+    trade_.wait(kLateEntryDays + random_.pick<int>({1, 15, 60}));
+    story_.offices.begin_day(trade_.today());
+    if (mistake_.slip != Slip::kFalseDates) return true;
+    Fact paper = item.first;
+    paper.until_day += trade_.today() - std::exchange(paper.day, trade_.today());
+    if (!enter_with_defaults(paper)) return false;
+    for (Fact step : item.steps) {
+      step.day = trade_.today();
+      story_.offices.enter(step);
+    }
+    return true;
   }
 
   void connect() {
@@ -84,6 +114,7 @@ class Narrator {
   bool enter_with_defaults(Fact fact) {
     if ((fact.act == Act::kIssue || fact.act == Act::kWriteOff) && !fact.draws.empty()) {
       fact.origins.clear();
+      if (fact.is_mixed()) fact.origins.insert(fact.mined_in);
       for (const auto& [source, weight] : fact.draws)
         fact.origins.merge(read_item(story_.offices.world(), source).first.origins);
     }
@@ -120,7 +151,8 @@ class Narrator {
       return fact.act > Act::kApproval && fact.act != mistake_.act &&
              enter_wrong_step(parcels.items().at(fact.id), fact);
     if (fact.act != mistake_.act) return false;
-    if (mistake_.slip == Slip::kOmission) {
+    if (mistake_.forgets_export() && fact.own_weight() == 0) return false;
+    if (mistake_.slip == Slip::kOmission || mistake_.forgets_export()) {
       story_.wrong_id = fact.id;
       trade_.follow(fact.id);
       return true;
@@ -156,6 +188,10 @@ class Narrator {
     if (auto draw = fact.draws.extract(meant_.id)) fact.draws[wrong_.id] = draw.mapped();
     if (fact.id != meant_.id) return fact;
     fact.id = wrong_.id;
+    if (fact.act == Act::kExportNote && mistake_.is_about_mixing) {
+      std::int64_t& noted = fact.draws.begin()->second;
+      noted = std::max<std::int64_t>(noted + wrong_.own_weight() - meant_.own_weight(), 1);
+    }
     if (fact.weight == meant_.weight && fact.value == meant_.value) {
       fact.weight = wrong_.weight;
       fact.value = wrong_.value;
@@ -213,6 +249,11 @@ class Narrator {
 };
 
 }  // namespace
+
+bool can_happen(const Setting& setting, const Mistake& mistake) {
+  return !(mistake.needs_version_4 && setting.is_simple()) && !(mistake.needs_version_5 && !setting.keeps_stock()) &&
+         !(mistake.needs_version_6 && !setting.states_mixed_production());
+}
 
 std::optional<Story> play_story(const Setting& setting, const Mistake& mistake, std::uint64_t seed) {
   return Narrator(setting, mistake, seed).play();

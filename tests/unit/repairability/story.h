@@ -26,6 +26,9 @@ struct Story {
   std::set<std::string> aftermath{};  ///< What happened after the mistake, such as "closed quarter".
 };
 
+/// Returns true if the mistake can be made under the setting's rules version.
+bool can_happen(const Setting& setting, const Mistake& mistake);
+
 /// Returns the story of this seed, or nullopt if it had no occasion for the mistake, or if the mistake left no trace.
 /// Throws if the rules refuse a true entry before the mistake.
 std::optional<Story> play_story(const Setting& setting, const Mistake& mistake, std::uint64_t seed);

@@ -10,6 +10,9 @@ namespace {
 
 using Route = std::deque<Act>;
 
+/// Stands for the holder of BW's production and purchase notes, which have no importer.
+constexpr const char* kNoteHolder = "";
+
 const std::vector<Route>& all_routes() {
   using enum Act;
   static const std::vector<Route> kRoutes{{kShipment, kReceipt},
@@ -38,8 +41,8 @@ bool is_hub(const std::string& party) {
 
 }  // namespace
 
-Trade::Trade(std::uint64_t seed, Act focus, bool is_simple, bool keeps_stock)
-    : random_(seed), focus_(focus), is_simple_(is_simple), keeps_stock_(keeps_stock) {
+Trade::Trade(std::uint64_t seed, Act focus, bool is_simple, bool keeps_stock, Mixing mixing)
+    : random_(seed), focus_(focus), is_simple_(is_simple), keeps_stock_(keeps_stock), mixing_(mixing) {
   for (const char* kind : {"mine", "buyer"}) at_once_.push_back(licence(kind));
 }
 
@@ -60,14 +63,13 @@ Fact Trade::licence(const std::string& kind) {
   return fact;
 }
 
-// Takes goods from up to two of the holder's items. BW holds the notes, and the hubs hold lots and imports.
+// Takes goods from up to two of the holder's items.
 void Trade::take_goods(Fact& fact, const std::string& holder) {
   constexpr std::int64_t kSmallestSource = 1000;
   std::vector<std::string> held;
   for (const std::string& id : parcels_.ids()) {
     const Item& item = parcels_.items().at(id);
-    const std::string& owner = item.first.importer.empty() ? item.first.exporter : item.first.importer;
-    if (owner == holder && item.left() >= kSmallestSource) held.push_back(id);
+    if (item.first.importer == holder && item.left() >= kSmallestSource) held.push_back(id);
   }
   if (held.empty()) return;
   fact.weight = 0;
@@ -83,6 +85,17 @@ void Trade::take_goods(Fact& fact, const std::string& holder) {
     fact.origins.insert(source.first.origins.begin(), source.first.origins.end());
     if (follows && fact.act != Act::kWriteOff && random_.one_in(2)) followed_ = fact.id;
   }
+}
+
+void Trade::mix_in_imports(Fact& fact) {
+  const std::int64_t mined = fact.weight;
+  take_goods(fact, fact.exporter);
+  if (fact.draws.empty()) return;
+  fact.mined = mined;
+  fact.mined_in = fact.exporter;
+  fact.weight += mined;
+  fact.origins.insert(fact.exporter);
+  fact.is_allocated = random_.one_in(2);
 }
 
 Fact Trade::mine_record() {
@@ -101,7 +114,7 @@ Fact Trade::mine_record() {
             .buyer = "BW-TRADER-01",
             .weight = 50'000 + random_.below(50'000),
             .origins = {"BW"}};
-  if (kind == "buyer") take_goods(fact, "BW");
+  if (kind == "buyer") take_goods(fact, kNoteHolder);
   fact.act = fact.draws.empty() ? Act::kProduction : Act::kPurchase;
   fact.licence = random_.pick(licences_[fact.draws.empty() ? "mine" : "buyer"]);
   return fact;
@@ -191,14 +204,18 @@ Fact Trade::certificate() {
     if (random_.one_in(2)) fact.origins.insert(random_.one_in(2) ? "RU" : "unknown");
   } else {
     fact.seller = fact.exporter + "-TRADER-01";
-    if (fact.exporter != "EC" || random_.one_in(2)) take_goods(fact, fact.exporter);
+    if (fact.exporter != "GH" && (fact.exporter != "EC" || random_.one_in(2)))
+      take_goods(fact, fact.exporter == "BW" ? kNoteHolder : fact.exporter);
     if (fact.exporter == "BW") {
       if (fact.draws.empty()) return mine_record();
       at_once_.push_back(fact);
       at_once_.back().act = Act::kExportNote;
       fact.draws.clear();
     }
-    if (fact.draws.empty()) fact.area = fact.exporter + "-NORTH";
+    if (fact.draws.empty()) {
+      fact.area = fact.exporter + "-NORTH";
+      if (mixing_ != Mixing::kNever && random_.below(4) < (mixing_ == Mixing::kOften ? 3 : 1)) mix_in_imports(fact);
+    }
   }
   choose_route(fact);
   previous_ = fact;

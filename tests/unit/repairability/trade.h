@@ -15,12 +15,15 @@ namespace kimberlite::repairability {
 /// The days that a motion takes, such as that to connect a participant.
 inline constexpr int kMotionDays = 10;
 
+/// How often producers mix their production with imported goods.
+enum class Mixing : std::uint8_t { kNever, kSometimes, kOften };
+
 class Trade {
  public:
   /// The act `focus` happens more often than others. If `is_simple`, all partners are connected and no origins are
   /// mixed, because old rules versions can state neither. Unless `keeps_stock`, offices measure nothing, and
   /// goods are polished or lost only if that is the focus.
-  Trade(std::uint64_t seed, Act focus, bool is_simple, bool keeps_stock);
+  Trade(std::uint64_t seed, Act focus, bool is_simple, bool keeps_stock, Mixing mixing);
 
   /// Lets the next thing happen, today or tomorrow, and returns it.
   Fact next();
@@ -46,12 +49,14 @@ class Trade {
   void choose_parties(Fact& fact);
   void choose_route(const Fact& fact);
   void take_goods(Fact& fact, const std::string& holder);
+  void mix_in_imports(Fact& fact);
   std::string new_id(const std::string& prefix);
 
   test::RandomSource random_;
   Act focus_;
   bool is_simple_;
   bool keeps_stock_;
+  Mixing mixing_;
   Parcels parcels_;
   int today_ = kFirstDay;
   std::deque<Fact> at_once_;
