@@ -161,7 +161,7 @@ std::string next_step(std::string_view event) {
 }
 
 std::string next_step(const v1::CertificateRecord& certificate, guidance::UnconnectedSides sides, bool has_corrections,
-                      bool has_stop, guidance::ShipmentNeeds needs) {
+                      bool has_stop, bool lacks_note) {
   const facts::CertificateAssessment assessment = facts::describe_state(certificate);
   // An attestation leaves the state unchanged.
   const bool was_attested = !certificate.history().empty() && certificate.history().rbegin()->event() == "cert.attest";
@@ -185,10 +185,10 @@ std::string next_step(const v1::CertificateRecord& certificate, guidance::Unconn
   const std::int64_t less = certificate.weight_centicarats() - certificate.received_centicarats();
   if (certificate.received_ms() != 0 && less > 0)
     text += " The received weight is " + format_hundredths(less) + " ct less than declared.";
-  for (const guidance::DueStep& step : guidance::next_steps(certificate, sides, has_corrections, needs))
+  for (const guidance::DueStep& step : guidance::next_steps(certificate, sides, has_corrections, lacks_note))
     if (has_stop && std::ranges::count(kStepsThatReleaseGoods, std::string_view(step.event->name)) > 0)
       text += " A stop is open, so do not release the goods (kimberlite show " + certificate.number() + ").";
-    else if (needs.correction && step.event->name == "correct.certificate")
+    else if (certificate.shipped_ms() == 0 && step.event->name == "correct.certificate")
       text += absl::StrCat(" Next for ", step.party, ": enter the shipment as a correction, which a second key signs (",
                            command_of(step.event->name), " ", certificate.number(),
                            " --ship-date DATE --seal SEAL --cause REASON).");

@@ -19,7 +19,7 @@ namespace cli {
 /// Next: IN, kimberlite arrive (Record that the shipment has arrived)." With `has_stop`, it suggests no step that
 /// releases the goods. The other arguments are those of guidance::next_steps().
 std::string next_step(const v1::CertificateRecord& certificate, guidance::UnconnectedSides sides = {},
-                      bool has_corrections = false, bool has_stop = false, guidance::ShipmentNeeds needs = {});
+                      bool has_corrections = false, bool has_stop = false, bool lacks_note = false);
 /// Returns the next step that always follows an event, such as "review.invite", or "" if there is none.
 std::string next_step(std::string_view event);
 /// Like the above, but also covers results that depend on the ledger, such as a delay or a missing approval. `state`

@@ -119,7 +119,7 @@ std::string next_step_after(EventSession& session, const SubmittedEvent& submiss
     if (records.empty()) return "";
     return next_step(records.front(), guidance::unconnected_sides(state, records.front()),
                      has_feature(session.rules_version, RulesFeature::kCorrections), has_stop,
-                     guidance::shipment_needs(state, session.ledger_time, records.front()));
+                     guidance::lacks_export_note(state, session.ledger_time, records.front()));
   };
   return read(from_certificate).value_or("");
 }

@@ -13,7 +13,6 @@
 #include "node/facts/rules_view.h"
 #include "node/facts/verdicts/import_receipt.h"
 #include "node/guidance/placeholders.h"
-#include "node/ledger/certificate/ship.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/transaction.h"
@@ -163,6 +162,7 @@ constexpr std::string_view kRecordReceiptDuty = "confirmation to request";
 constexpr std::string_view kAnswerContestDuty = "contest to answer";
 constexpr std::string_view kDisputeDuty = "dispute";
 constexpr std::string_view kAddExportNoteDuty = "export note to add";
+constexpr std::string_view kShipByCorrectionDuty = "shipment to correct";
 
 /// Returns true if an exporter awaits the printed import confirmation. A lost certificate is replaced instead.
 bool awaits_printed_receipt(const v1::CertificateRecord& certificate, UnconnectedSides sides) {
@@ -212,17 +212,16 @@ std::string signing_party(const EventKind& event, const v1::CertificateRecord& c
   return sides.exporter && !needs_exporter ? certificate.importer() : certificate.exporter();
 }
 
-ShipmentNeeds shipment_needs(const StateReader& state, TimeMs ledger_time, const v1::CertificateRecord& certificate) {
-  if (certificate.state() != v1::CERTIFICATE_STATE_ISSUED) return {};
-  facts::RulesView rules(state, ledger_time);
-  return {.export_note = !ledger::require_notes(rules.context(), certificate),
-          .correction = ledger::is_overdue_production(rules.context(), certificate).value_or(false)};
+bool lacks_export_note(const StateReader& state, TimeMs ledger_time, const v1::CertificateRecord& certificate) {
+  return certificate.state() == v1::CERTIFICATE_STATE_ISSUED &&
+         !ledger::require_notes(facts::RulesView(state, ledger_time).context(), certificate);
 }
 
 std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, UnconnectedSides sides, bool has_corrections,
-                                ShipmentNeeds needs) {
-  if (needs.export_note)
-    return {{event_kind_named("export.note"), certificate.exporter(), std::string(kAddExportNoteDuty)}};
+                                bool lacks_note) {
+  if (lacks_note) return {{event_kind_named("export.note"), certificate.exporter(), std::string(kAddExportNoteDuty)}};
+  if (certificate.overdue_entry() && certificate.state() == v1::CERTIFICATE_STATE_ISSUED)
+    return {{event_kind_named("correct.certificate"), certificate.exporter(), std::string(kShipByCorrectionDuty)}};
   const auto* state = v1::CertificateState_descriptor()->FindValueByNumber(certificate.state());
   std::vector<DueStep> steps;
   if (awaits_printed_receipt(certificate, sides))
@@ -241,8 +240,7 @@ std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, Unconn
     if (event.name == "receipt.supplement" && !facts::awaits_further_goods(certificate)) continue;
     // Only the importer can change a recorded certificate.
     if (event.name == "cert.correct" && !certificate.printed_number().empty()) continue;
-    const bool is_replaced =
-        (has_corrections && event.name == "cert.correct") || (needs.correction && event.name == "cert.ship");
+    const bool is_replaced = has_corrections && event.name == "cert.correct";
     steps.push_back({is_replaced ? event_kind_named("correct.certificate") : &event,
                      signing_party(event, certificate, sides), step.duty()});
   }
@@ -258,10 +256,11 @@ std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo
   const auto certificate = record.starts_with(ledger::key_of<v1::CertificateRecord>())
                                ? ledger::Transaction(state).load<v1::CertificateRecord>(record)
                                : std::nullopt;
-  const TimeMs now = ledger::ledger_time(state, place.time_ms);
-  const std::vector<DueStep> steps = certificate ? next_steps(*certificate, unconnected_sides(state, *certificate),
-                                                              false, shipment_needs(state, now, *certificate))
-                                                 : std::vector<DueStep>();
+  const bool lacks_note =
+      certificate && lacks_export_note(state, ledger::ledger_time(state, place.time_ms), *certificate);
+  const std::vector<DueStep> steps =
+      certificate ? next_steps(*certificate, unconnected_sides(state, *certificate), false, lacks_note)
+                  : std::vector<DueStep>();
   std::vector<Action> actions;
   std::vector<Action> others;
   if (const std::string motions = ledger::key_of<v1::MotionRecord>(); record.starts_with(motions))

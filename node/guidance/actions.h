@@ -53,18 +53,14 @@ UnconnectedSides unconnected_sides(const StateReader& state, const v1::Certifica
 /// exporter unless it is not connected.
 std::string signing_party(const EventKind& event, const v1::CertificateRecord& certificate, UnconnectedSides sides);
 
-/// What an issued certificate needs in place of an ordinary shipment.
-struct ShipmentNeeds {
-  bool export_note = false;  ///< Its exporter requires one first.
-  bool correction = false;   ///< It is overdue production, which only a correction ships.
-};
-
-ShipmentNeeds shipment_needs(const StateReader& state, TimeMs ledger_time, const v1::CertificateRecord& certificate);
+/// Returns true if the certificate is ready to ship but for an export note that its exporter requires.
+bool lacks_export_note(const StateReader& state, TimeMs ledger_time, const v1::CertificateRecord& certificate);
 
 /// Returns the steps that are due in the certificate's state. The result is empty if no party has to act. A side that
-/// is not connected has no step. `has_corrections` tells whether RulesFeature::kCorrections is in force.
+/// is not connected has no step. `has_corrections` tells whether RulesFeature::kCorrections is in force, and
+/// `lacks_note` is the result of lacks_export_note().
 std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, UnconnectedSides sides = {},
-                                bool has_corrections = false, ShipmentNeeds needs = {});
+                                bool has_corrections = false, bool lacks_note = false);
 
 /// Returns the event fields that can be read from a record's state key. For cert.ship and "certificate/BW-0002601", it
 /// returns {"number": "BW-0002601"}. The result is empty if the event does not apply to this kind of record.

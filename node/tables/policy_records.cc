@@ -31,7 +31,7 @@ constexpr TablePolicy kRecordTablePolicies[] = {
      "contest_cause contest_at contest_response contest_responded corrections last_correction proposals_count "
      "revision_envelope_id receipt_corrections unattested_centicarats replaces_corrected "
      "acknowledgement_seals_unreported written_off_centicarats allocated ban_exception receipt_changed "
-     "mined_centicarats mined_origin",
+     "mined_centicarats mined_origin overdue_entry",
      "value_cents received_value_cents acknowledgement_value_cents"},
     {"certificates_approvers", kCertificates, "key entry value"},
     {"certificates_bookings", kCertificates, "key entry flow period commitment omitted reversed_period"},

@@ -55,6 +55,8 @@ add_dependencies(unit_oracle kimberlite_console)
 target_compile_definitions(unit_oracle PRIVATE KIMBERLITE_CONSOLE_GENERATED="${CMAKE_BINARY_DIR}/console/generated")
 # Tests the corrections of rules version 5, each with the abuses that it must not allow.
 kimberlite_unit_test(rules_5 1 kimberlite_guidance unit_fixtures Boost::headers)
+# Tests the changes of rules version 6, each with the abuses that it must not allow.
+kimberlite_unit_test(rules_6 1 kimberlite_guidance unit_fixtures Boost::headers)
 # Replays the recorded verdicts with the text of every error blanked, which shows that no wording reaches the state.
 kimberlite_unit_test(wording 1 unit_fixtures Boost::headers)
 target_sources(unit_wording PRIVATE rules_5/frozen_verdicts_test.cc)

@@ -80,10 +80,11 @@ Result<ApiResponse> handle_actions(const HttpBackend& backend, const ApiRequest&
   v1::CertificateRecord certificate;
   if (record.starts_with(ledger::key_of<v1::CertificateRecord>()) && certificate.ParseFromString(*value)) {
     const std::string controls = ledger::key_of<v1::ControlsRecord>(certificate.exporter());
-    guidance::ShipmentNeeds needs = guidance::shipment_needs(*snapshot, TimeMs{status.ledger_time_ms()}, certificate);
-    if (!access::redacted_record(reader, controls, snapshot->get(controls), &*snapshot)) needs.export_note = false;
-    for (const guidance::DueStep& step :
-         guidance::next_steps(certificate, guidance::unconnected_sides(*snapshot, certificate), has_corrections, needs))
+    const bool lacks_note =
+        access::redacted_record(reader, controls, snapshot->get(controls), &*snapshot).has_value() &&
+        guidance::lacks_export_note(*snapshot, TimeMs{status.ledger_time_ms()}, certificate);
+    for (const guidance::DueStep& step : guidance::next_steps(
+             certificate, guidance::unconnected_sides(*snapshot, certificate), has_corrections, lacks_note))
       next.push_back(json::object{{"event", step.event->name}, {"participant", step.party}, {"duty", step.duty}});
   }
   ValueOpener open;

@@ -7,7 +7,7 @@ import {TextKey, translate} from '../words/words';
 
 import {Contents} from './contents';
 import {remarkOf, responseButton} from './disagreements';
-import {dueSteps, openConcerns, Step} from './next_steps';
+import {dueSteps, lateShipmentDuty, openConcerns, Step} from './next_steps';
 
 /// The actions as the buttons show them, and what replaces the button of the next step.
 export type MainAction = Actions&Pick<ActionOptions, 'main'|'decision'>;
@@ -39,13 +39,16 @@ function decisionOnHold({assessment: {concerns}}: Contents): ActionOptions['deci
 /// can take has one. Calls `done` after the officer has responded to a trader.
 export function mainAction(ledger: Ledger, contents: Contents, {next, actions}: Actions, done: () => void): MainAction {
   const [worst] = openConcerns(contents);
+  const step = dueSteps(contents).find((one) => mayTake(ledger, contents, one));
+  const linked = (label: TextKey) =>
+      ({next: [], actions, main: h('a', {href: step?.page, class: 'btn primary'}, translate(label))});
+  if (step?.duty === lateShipmentDuty) return linked('do_enter_shipment');
   if (!worst) return {next, actions};
   const remark = remarkOf(contents, worst);
   if (remark) return {next: [], actions, main: responseButton(ledger, remark, 'primary', done)};
-  const step = dueSteps(contents).find((one) => mayTake(ledger, contents, one));
   if (!step) return {next: [], actions};
   const label = step.page && pageLabels[step.event];
-  if (label) return {next: [], actions, main: h('a', {href: step.page, class: 'btn primary'}, translate(label))};
+  if (label) return linked(label);
   if (step.duty === 'held') return {next: [], actions, decision: decisionOnHold(contents)};
   if (step.event !== 'receipt.hold') return {next: [step], actions};
   const cause = concernTitle(worst);

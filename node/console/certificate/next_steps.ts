@@ -13,6 +13,11 @@ export type Step = Actions['next'][number]&{page?: string};
 
 const releasingEvents = ['cert.coapprove', 'cert.ship', 'cert.arrive', 'receipt.confirm', 'receipt.supplement'];
 
+/// The duty to enter the shipment of a forgotten export, which only a correction can do.
+export const lateShipmentDuty = 'shipment to correct';
+
+const detailsPage = (number: unknown) => `/correct?record=certificate/${number}&kind=details`;
+
 /// Returns the stops and checks, worst first.
 export function openConcerns({assessment}: Contents): Concern[] {
   return assessment.concerns.filter(({level}) => level !== 'note');
@@ -22,10 +27,10 @@ export function openConcerns({assessment}: Contents): Concern[] {
 function stepAgainst({certificate, actions: {corrections}}: Contents, {code, source}: Concern): Step[] {
   if (source) return [];
   const {number, exporter, importer} = certificate;
-  if (code === 'origin_missing') {
-    const page = `/correct?record=certificate/${number}&kind=details`;
-    return [{event: 'correct.certificate', participant: String(exporter), duty: 'to_correct', page}];
-  }
+  if (code === 'origin_missing')
+    return [
+      {event: 'correct.certificate', participant: String(exporter), duty: 'to_correct', page: detailsPage(number)}
+    ];
   if (code !== 'correction_pending') return [];
   return (corrections?.pending ?? []).flatMap(({id, missing}) => {
     const participant = missing.find(({party}) => party)?.party ?? String(importer);
@@ -35,7 +40,9 @@ function stepAgainst({certificate, actions: {corrections}}: Contents, {code, sou
 
 /// Returns the steps that are due, the most urgent first. A stop turns each step that moves the goods on into a hold.
 export function dueSteps(contents: Contents): Step[] {
-  const {actions: {next}, certificate, incidentDuties} = contents;
+  const {certificate, incidentDuties} = contents;
+  const next = contents.actions.next.map(
+      (step): Step => step.duty === lateShipmentDuty ? {...step, page: detailsPage(certificate['number'])} : step);
   const [worst] = openConcerns(contents);
   const reports = incidentDuties.map(
       ({event, participant, duty_id: duty, page}) =>

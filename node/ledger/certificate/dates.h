@@ -40,7 +40,7 @@ std::int32_t late_entry_days(const Context& context, std::int32_t issue_day, v1:
 bool is_before_joining(const Context& context, const std::string& participant, std::int32_t day);
 /// Returns true if a certificate with this basis and a reason for the delay can be issued with any past date. Only the
 /// restrictions of its own dates can then refuse it, and under a later one its shipment needs an independent signature.
-/// A re-export adds no carats, and old production needs a second key (is_overdue_production()).
+/// A re-export adds no carats, and old production needs a second key (mark_if_overdue()).
 bool may_be_of_any_age(const Context& context, v1::Basis basis);
 
 /// The local date that an event states for a shipment or a receipt.

@@ -14,6 +14,7 @@
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/record.h"
+#include "node/ledger/certificate/ship.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
@@ -201,7 +202,12 @@ v1::CertificateRecord record_of(const Context& context, const v1::CertificateIss
 /// Marks the certificate as pending if a measure requires an expert to co-approve the exporter's production.
 void await_coapproval_if_monitored(const Context& context, v1::CertificateRecord& record) {
   if (record.basis() != v1::BASIS_PRODUCTION) return;
-  const auto measure = measure_needing_approval(context, record.exporter());
+  auto measure = measure_needing_approval(context, record.exporter());
+  // For overdue production, the expert of its own dates signs the shipment instead.
+  if (!measure && context.has(RulesFeature::kProductionAtAnyAge) && record.issue_day() < today(context) &&
+      !record.overdue_entry())
+    for (v1::MeasureRecord& earlier : measures_needing_approval_on(context, record.exporter(), record.issue_day()))
+      measure = std::move(earlier);
   if (!measure) return;
   record.set_state(v1::CERTIFICATE_STATE_PENDING_COAPPROVAL);
   *record.mutable_approvers() = measure->approvers();
@@ -239,6 +245,17 @@ std::optional<v1::MeasureRecord> measure_needing_approval(const Context& context
   return measure && !measure->approvers().empty() ? measure : std::nullopt;
 }
 
+std::vector<v1::MeasureRecord> measures_needing_approval_on(const Context& context, const std::string& exporter,
+                                                            std::int32_t day) {
+  std::vector<v1::MeasureRecord> measures;
+  Context then = context;
+  for (const std::int64_t at_ms : {day * kDayMs, ((day + 1) * kDayMs) - 1}) {
+    then.now = TimeMs{at_ms};
+    if (auto measure = measure_needing_approval(then, exporter)) measures.push_back(*std::move(measure));
+  }
+  return measures;
+}
+
 Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   TRY(check_exporter(context, event));
   TRY(check_number(context, event));
@@ -265,6 +282,7 @@ Result<void> apply(Context& context, const v1::CertificateIssue& event) {
   const bool is_barred_today = is_from_past(context, event) && !require_may_trade(context, record);
   TRY(is_barred_today ? require_allowed_during(context, event.issue_day(), "issue_day", may_issue)
                       : require_allowed_on_day(context, event.issue_day(), "issue_day", may_issue));
+  TRY(mark_if_overdue(context, record));
   await_coapproval_if_monitored(context, record);
   store_certificate(context, record);
   update_duplicate_flags(context, event.number());

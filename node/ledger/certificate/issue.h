@@ -1,8 +1,10 @@
 // The checks of a new certificate that its amendments must pass too. Thread-safe: no state.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/context.h"
@@ -17,5 +19,10 @@ Result<void> check_importer(const Context& context, const std::string& importer)
 Result<void> check_importing_trader(const Context& context, const std::string& importer, const std::string& trader);
 /// Returns the measure under which an expert must approve the exporter's production now, if there is one.
 std::optional<v1::MeasureRecord> measure_needing_approval(const Context& context, const std::string& exporter);
+
+/// Returns the results of measure_needing_approval() at the start and at the end of `day`, because a date states no
+/// time.
+std::vector<v1::MeasureRecord> measures_needing_approval_on(const Context& context, const std::string& exporter,
+                                                            std::int32_t day);
 
 }  // namespace kimberlite::ledger

@@ -1,7 +1,6 @@
 #include "node/ledger/certificate/ship.h"
 
 #include <algorithm>
-#include <string>
 
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/dates.h"
@@ -33,19 +32,20 @@ Result<ShipDays> possible_ship_days(const Context& context, const v1::Certificat
   return ShipDays{first.issue_day(), first.expiry_day()};
 }
 
-Result<bool> is_overdue_production(const Context& context, const v1::CertificateRecord& certificate) {
-  if (!context.has(RulesFeature::kProductionAtAnyAge) || certificate.basis() != v1::BASIS_PRODUCTION) return false;
-  std::int32_t day = certificate.issue_day();
-  if (certificate.shipped_ms() != 0) day = std::min(day, day_of_shipment(certificate));
-  TimeMs entered{certificate.issued_ms()};
-  if (!certificate.replaces().empty()) {
-    TRY_ASSIGN(const v1::CertificateRecord first, first_certificate_of(context, certificate));
-    day = std::min(day, first.issue_day());
-    entered = TimeMs{first.issued_ms()};
-  }
-  const std::int32_t slack = context.network.parameters().issue_date_slack_days();
-  return day_of(entered) - day > std::max(slack, late_entry_period(context)) &&
-         !is_before_joining(context, certificate.exporter(), day);
+Result<void> mark_if_overdue(const Context& context, v1::CertificateRecord& certificate) {
+  if (!context.has(RulesFeature::kProductionAtAnyAge) || certificate.basis() != v1::BASIS_PRODUCTION) return {};
+  const std::int32_t period =
+      std::max(context.network.parameters().issue_date_slack_days(), late_entry_period(context));
+  const auto mark = [&](std::int32_t day, std::int64_t entered_ms) {
+    if (day_of(TimeMs{entered_ms}) - day > period && !is_before_joining(context, certificate.exporter(), day))
+      certificate.set_overdue_entry(true);
+  };
+  mark(certificate.issue_day(), certificate.issued_ms());
+  // Only the goods of a replacement can have left before its issue.
+  if (certificate.replaces().empty() || certificate.shipped_ms() == 0) return {};
+  TRY_ASSIGN(const v1::CertificateRecord first, first_certificate_of(context, certificate));
+  mark(day_of_shipment(certificate), first.issued_ms());
+  return {};
 }
 
 Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certificate,
@@ -57,12 +57,10 @@ Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certi
                 "Ask one of the experts named in the measure to approve the export. If approval was denied, void the "
                 "certificate.");
   TRY(require_state(context, certificate));
-  TRY_ASSIGN(const bool is_overdue, is_overdue_production(context, certificate));
-  if (is_overdue && !is_correction)
+  if (certificate.overdue_entry() && !is_correction)
     return fail(
         Reason::BAD_DATES, "number",
-        concat({"this production was entered more than ", std::to_string(late_entry_period(context)),
-                " days after its issue, so its shipment needs a second key"}),
+        "this production was entered after the period for late entries, so its shipment needs a second key",
         "Enter the date of shipment and the seals as a correction" + by_correction("correct.certificate") + ".");
   const bool may_be_any_age = is_correction || certificate.corrections() > 0 ||
                               (certificate.basis() == v1::BASIS_REEXPORT && !certificate.late_cause().empty());

@@ -22,9 +22,10 @@ struct ShipDays {
 /// Fails with TOO_COSTLY.
 Result<ShipDays> possible_ship_days(const Context& context, const v1::CertificateRecord& certificate);
 
-/// Returns true for production whose date of issue or shipment was more than `late_entry_days` old when the certificate
-/// was entered. Only a correction with a second key can ship it, or change its dates. Fails with TOO_COSTLY.
-Result<bool> is_overdue_production(const Context& context, const v1::CertificateRecord& certificate);
+/// Sets `overdue_entry` for production whose date of issue or shipment was more than `late_entry_days` old when the
+/// certificate was entered. Only a correction with a second key can then ship or redate it. The mark stays, so that one
+/// key cannot remove it by moving the dates. Fails with TOO_COSTLY.
+Result<void> mark_if_overdue(const Context& context, v1::CertificateRecord& certificate);
 
 /// Checks a shipment and writes it to `certificate`, without a history line. If it `is_correction`, it can state any
 /// earlier date, and the caller must check today's measures. Fails like `cert.ship`. REQUIRES: the current event's name

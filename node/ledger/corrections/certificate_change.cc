@@ -383,19 +383,22 @@ void CertificateChange::need_one_of(const google::protobuf::RepeatedPtrField<std
     change_.needed.push_back({v1::SIGNER_ROLE_EXPERT, {experts.begin(), experts.end()}});
 }
 
-Result<void> CertificateChange::need_witnesses_if_overdue() {
-  TRY_ASSIGN(const bool is_overdue, is_overdue_production(context_, after_));
-  if (!is_overdue) return {};
+void CertificateChange::need_experts_of(std::int32_t day) {
+  for (const v1::MeasureRecord& measure : measures_needing_approval_on(context_, actor(Side::kExporter), day))
+    need_one_of(measure.approvers());
+}
+
+Result<void> CertificateChange::guard_production_dates(bool widens) {
+  if (!context_.has(RulesFeature::kProductionAtAnyAge) || after_.basis() != v1::BASIS_PRODUCTION) return {};
+  if (after_.issue_day() != before_.issue_day()) need_experts_of(after_.issue_day());
+  if (!widens && !shipment_ && has_same_dates(before_, after_)) return {};
+  TRY(mark_if_overdue(context_, after_));
+  if (!after_.overdue_entry()) return {};
   change_.passes_deadline = true;
-  const std::int32_t ship_day = after_.shipped_ms() != 0 ? day_of_shipment(after_) : after_.issue_day();
-  Context then = context_;
-  // The dates state no time of day, so a measure counts if it covered either end of the day.
-  for (const std::int64_t day : {after_.issue_day(), ship_day}) {
-    for (const std::int64_t at_ms : {day * kDayMs, ((day + 1) * kDayMs) - 1}) {
-      then.now = TimeMs{at_ms};
-      if (const auto measure = measure_needing_approval(then, actor(Side::kExporter)))
-        need_one_of(measure->approvers());
-    }
+  // The earlier dates count too, or a correction could move the goods out of an expert's sight.
+  for (const v1::CertificateRecord& version : {before_, after_}) {
+    need_experts_of(version.issue_day());
+    if (version.shipped_ms() != 0) need_experts_of(day_of_shipment(version));
   }
   return {};
 }
@@ -461,7 +464,7 @@ Result<void> CertificateChange::finish() {
 
   need_importer();
   if (widens) need_expert();
-  if (widens || shipment_ || !has_same_dates(before_, after_)) TRY(need_witnesses_if_overdue());
+  TRY(guard_production_dates(widens));
   guard_imported_part(removed);
   removed_origins_.add(removed);
   if (is_recorded() && !is_in_use(before_)) removed_origins_.add(origins_dropped_by(context_, after_));

@@ -115,8 +115,9 @@ class CertificateChange {
   void need_expert();
   /// Adds the signature of one of `experts`, unless the same experts are asked already.
   void need_one_of(const google::protobuf::RepeatedPtrField<std::string>& experts);
-  /// Asks for a second key, and for the experts of its own dates, if the result is overdue production.
-  Result<void> need_witnesses_if_overdue();
+  void need_experts_of(std::int32_t day);
+  /// Asks for the signatures that keep production from escaping a second key or an expert by its dates.
+  Result<void> guard_production_dates(bool widens);
   /// Asks for the signatures that keep imported goods from passing for the exporter's own.
   void guard_imported_part(const OriginSet& removed);
   void store();

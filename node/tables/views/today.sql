@@ -117,6 +117,8 @@ LEFT JOIN unexplained u ON u.owner = importer;
 CREATE VIEW certificate_duties AS
 WITH now AS (
   SELECT substr(clock, 1, 10) AS day, confirmation_clock_days || ' days' AS time FROM tables, parameters_now
+), overdue_entries AS (  -- Production that awaits a shipment of the past, and so does not lapse with its expiry.
+  SELECT key FROM certificates WHERE overdue_entry AND state IN states_in(unshipped)
 ), steps AS (
   SELECT iif(side = 'exporter', exporter, importer) AS party, iif(side = 'exporter', importer, exporter) AS partner,
          CASE WHEN duty_id IN ('to_arrive', 'to_confirm')
@@ -129,12 +131,18 @@ WITH now AS (
                   AND NOT EXISTS (
                     WITH RECURSIVE numbers(id) AS (SELECT o.key UNION SELECT replaces FROM numbers, certificates l WHERE l.key = id)
                     SELECT 1 FROM numbers CROSS JOIN export_notes n WHERE n.key = id)) THEN 'export_note_to_add'
+              WHEN duty_id = 'to_ship' AND c.key IN overdue_entries THEN 'shipment_to_correct'
               ELSE duty_id END AS duty_id,
          event IN ('cert.arrive', 'receipt.confirm') AS is_receipt, c.key,
-         CASE WHEN shipped IS NULL THEN expiry_date WHEN c.state IN states_in(under_way)
+         CASE WHEN c.key IN overdue_entries THEN NULL WHEN shipped IS NULL THEN expiry_date WHEN c.state IN states_in(under_way)
               THEN (SELECT date(awaited_since, time) FROM described_certificates o WHERE o.key = c.key) END AS due
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
-  WHERE side <> 'expert' AND (shipped IS NOT NULL OR expiry_date >= day)
+  WHERE side <> 'expert' AND (shipped IS NOT NULL OR expiry_date >= day OR c.key IN overdue_entries)
+    -- Once the shipment of overdue production is proposed, the signers have the task.
+    AND (c.key NOT IN overdue_entries OR NOT EXISTS (
+           SELECT 1 FROM corrections k
+           WHERE about = c.key AND after_shipped IS NOT NULL
+             AND k.key IN (SELECT key FROM recent_proposals WHERE status = 'pending')))
     -- No event says that a missing parcel will never come, so that duty lapses.
     AND (event <> 'receipt.supplement' OR EXISTS (
            SELECT 1 FROM certificates o WHERE o.key = c.key AND awaits_goods
@@ -161,7 +169,7 @@ WITH now AS (
   SELECT a.value, duty_id, c.key, expiry_date, exporter, NULL
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
   JOIN certificates_approvers a ON a.key = c.key
-  WHERE side = 'expert' AND expiry_date >= day
+  WHERE side = 'expert' AND (expiry_date >= day OR c.key IN overdue_entries)
   UNION ALL
   SELECT exporter, CASE WHEN expiry_date < day THEN 'to_expire' WHEN key IN (SELECT key FROM certificates_approvers)
                         THEN 'waits_for_an_expert' ELSE 'to_void' END, key, expiry_date, importer, NULL

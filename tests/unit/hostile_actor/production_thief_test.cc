@@ -246,10 +246,11 @@ class RobbedProducer {
            kMadeTimely);
     forbid(leaves && is_late, kOverdueShipped);
     forbid((moves_issue || moves_shipment) && is_late, kBackdated);
-    // The expert signs nothing after the theft, and has approved only the dates that stood before it.
+    // The expert signs nothing after the theft, and has approved only the dates that stood before it. Approval
+    // belongs to the issue, so a timely certificate from before a measure can be shipped during it.
     const auto is_watched = [&](int day) { return was_monitored(books_, "BW", day); };
     forbid(has_left && (((leaves || moves_issue) && is_watched(record.issue_day())) ||
-                        ((leaves || moves_shipment) && is_watched(record.ship_day()))),
+                        (is_late && (leaves || moves_shipment) && is_watched(record.ship_day()))),
            is_late ? kExpertEscaped : kRecentExpertEscaped);
     remember(record);
   }

@@ -132,8 +132,12 @@ TEST(HonestMistakes, CertificateFromOutageCanBeEnteredLate) {
   expect_refused(world, office_key("BW"), written(20, kCertificate, ""), Reason::BAD_DATES);
   accept(world, office_key("BW"), written(20, kCertificate, "no power in Gaborone for three weeks"));
   EXPECT_FALSE(world.state().certificate(kCertificate).late_cause().empty());
-  expect_refused(world, office_key("BW"), written(40, "BW-0000002", "no power in Gaborone for three weeks"),
-                 Reason::BAD_DATES);
+  // From version 6, older production is accepted too, but one key cannot ship it.
+  const v1::Event older = written(40, "BW-0000002", "no power in Gaborone for three weeks");
+  accept(world, office_key("BW"), older);
+  expect_refused(world, office_key("BW"), ship("BW-0000002"), Reason::BAD_DATES);
+  World earlier = new_world(5);
+  expect_refused(earlier, office_key("BW"), older, Reason::BAD_DATES);
 }
 
 TEST(HonestMistakes, ClosingCertificateNeedsBothSides) {

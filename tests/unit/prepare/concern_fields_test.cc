@@ -45,7 +45,9 @@ const std::vector<FieldDeclaration> kFieldDeclarations = {
      "acknowledgement earlier_acknowledgements unchecked history zone late_cause measures second_papers dispute "
      "presented_twice printed_number contest last_correction proposals revision revision_envelope_id "
      "receipt_corrections removed_origins former_importers unattested_centicarats replaces written_off_centicarats "
-     "ban_exception excepted_bans ship_day receipt_day deliveries replaces_corrected allocated"},
+     "ban_exception excepted_bans ship_day receipt_day deliveries replaces_corrected allocated mined_centicarats"},
+    {"CertificateRecord", "overdue_entry", "A second key has signed its dates, and the reason for the delay is read."},
+    {"CertificateRecord", "mined_origin", "It is one of the origins, which are read."},
     {"CertificateRecord", "value_cents received_value_cents declared_value received_values earlier_values bookings",
      "Concerns reach readers who may not see prices. A warning before the receipt compares the values."},
     {"CertificateRecord", "issuing_body receiving_body recording_body exporter_trader importer_trader coapproved_by",

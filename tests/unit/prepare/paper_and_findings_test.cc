@@ -234,10 +234,10 @@ TEST_P(PaperAndFindings, NeitherAReleaseNorAnApprovalIsTakenForAnEarlierStep) {
 TEST_P(PaperAndFindings, ARequiredExportNotePrecedesTheShipment) {
   accept(world_, office_key("BW"), production(world_, kNumber, "EC"));
   const v1::CertificateRecord certificate = world_.state().certificate(kNumber);
-  EXPECT_FALSE(guidance::shipment_needs(world_.state(), world_.now(), certificate).export_note);
+  EXPECT_FALSE(guidance::lacks_export_note(world_.state(), world_.now(), certificate));
   accept(world_, root("BW"), with(R"({"action":"controls.require"})", {{"from_ms", world_.now().value}}));
-  EXPECT_TRUE(guidance::shipment_needs(world_.state(), world_.now(), certificate).export_note);
-  EXPECT_EQ(guidance::next_steps(certificate, {}, false, {.export_note = true}).at(0).event->name, "export.note");
+  EXPECT_TRUE(guidance::lacks_export_note(world_.state(), world_.now(), certificate));
+  EXPECT_EQ(guidance::next_steps(certificate, {}, false, true).at(0).event->name, "export.note");
 }
 
 TEST_P(PaperAndFindings, OmittedSealsAreNoAccusation) {

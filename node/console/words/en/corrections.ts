@@ -57,6 +57,7 @@ export const correctionTexts = {
   correct_back_to: 'Back to {id}',
   correct_question: 'What do you need to do?',
   do_fix_undo: 'Undo the last step',
+  do_enter_shipment: 'Enter the shipment',
   do_fix_details: 'Change the details',
   do_fix_redirect: 'Change the destination',
   do_fix_cancel: 'Cancel the record',
