@@ -16,7 +16,6 @@
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/membership/write_quota.h"
-#include "node/ledger/rules_version/rules_version.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
@@ -293,10 +292,9 @@ void print_differences(const std::vector<FieldDifference>& differences, std::str
 }
 
 std::string old_rules_warning(const v1::Genesis& genesis) {
-  const std::uint32_t newest = ledger::newest_supported_rules_version();
-  if (starting_rules_version(genesis) >= newest) return "";
+  if (starting_rules_version(genesis) >= kRecommendedRulesVersion) return "";
   return absl::StrCat("the network starts under the old rules version ", starting_rules_version(genesis),
-                      ". To found it under the newest version, put `rules = ", newest,
+                      ". To found it under the newest version, put `rules = ", kRecommendedRulesVersion,
                       "` in the template and run `kimberlite network gather` again. If the network already runs, "
                       "`kimberlite status` shows its current version.");
 }

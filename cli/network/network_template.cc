@@ -432,7 +432,7 @@ Result<void> choose_rules_version(NetworkTemplate& network, std::optional<std::u
                 absl::StrCat("this release supports rules versions ", kFirstRulesVersion, " to ", newest),
                 "Choose one of them, or omit --rules.");
   if (!network.states_rules) {
-    set_rules_version(*network.genesis, version.value_or(newest));
+    set_rules_version(*network.genesis, version.value_or(kRecommendedRulesVersion));
     network.states_rules = true;
   } else if (const std::uint32_t stated = starting_rules_version(*network.genesis); version && *version != stated) {
     return fail(Reason::BAD_REQUEST, "--rules",
@@ -473,8 +473,7 @@ std::uint32_t starting_rules_version(const v1::Genesis& genesis) {
 
 std::string default_rules_warning(std::string_view subject, std::string_view remedy) {
   return absl::StrCat(std::string(subject), " creates networks under the old rules version ", kDefaultRulesVersion,
-                      ". For the newest version, ", ledger::newest_supported_rules_version(), ", ", std::string(remedy),
-                      ".");
+                      ". For the newest version, ", kRecommendedRulesVersion, ", ", std::string(remedy), ".");
 }
 
 Result<NetworkTemplate> parse_network_template(std::string_view toml_text, const std::string& file) {

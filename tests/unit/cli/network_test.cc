@@ -113,7 +113,7 @@ receipt_policy = "authority_only"
 }
 
 TEST(NetworkCreate, UsesTheNewestRulesUnlessAnotherVersionIsStated) {
-  const std::string newest = std::to_string(kNewestRulesVersion);
+  const std::string newest = std::to_string(kRecommendedRulesVersion);
   EXPECT_EQ(rules_created_by({"network", "create"}), newest);
   EXPECT_EQ(rules_created_by({"network", "create", "--rules", "3"}), "3");
   EXPECT_EQ(rules_created_by({"network", "create", "--rules", "1"}), "0");  // Version 1 is stored as unset.
@@ -134,7 +134,7 @@ TEST(NetworkCreate, RefusesAnUnsupportedOrConflictingRulesVersion) {
 TEST(NetworkNew, KeepsTheReleasedRulesVersionAndWarns) {
   const std::string warned =
       "2warning: `network new` creates networks under the old rules version 2. For the newest version, " +
-      std::to_string(kNewestRulesVersion) + ", use `kimberlite network create`.\n";
+      std::to_string(kRecommendedRulesVersion) + ", use `kimberlite network create`.\n";
   EXPECT_EQ(rules_created_by({"network", "new"}), warned);
   EXPECT_EQ(rules_created_by({"network", "new"}, "# no rules"), warned);
   EXPECT_EQ(rules_created_by({"network", "new"}, "rules = 3"), "3");
