@@ -11,7 +11,7 @@ namespace kimberlite::custody {
 inline constexpr std::string_view kEvidenceFormat1 = "kimberlite/custody-evidence/1";
 /// The format of a file with facts of rules version 5.
 inline constexpr std::string_view kEvidenceFormat2 = "kimberlite/custody-evidence/2";
-/// The format of a file with mixed production, which rules version 6 introduced.
+/// The format of a file with mixed or overdue production, which rules version 6 introduced.
 inline constexpr std::string_view kEvidenceFormat3 = "kimberlite/custody-evidence/3";
 
 /// Returns the format that the file's records need, including the certificate and its related records.
