@@ -56,6 +56,7 @@ step_upgrade() {
   previous=$(tests/cluster/previous-daemon)
   build release upgrade_tests chaos script_programs
   tests/cluster/upgrade/attachments_test build/release "$previous"
+  tests/cluster/upgrade/producer_test build/release "$previous"
   KIMBERLITE_PREVIOUS=$previous build/release/tests/cluster/upgrade_tests
   build/release/tests/cluster/chaos/chaos --previous "$previous" --seed 5 --cycles 8 --hold-seconds-max 2 --kinds upgrade,kill
 }

@@ -67,6 +67,8 @@ constexpr std::array kImportColumns{
     ColumnHelp{"origin",
                "In a spreadsheet: a country or, from rules version 4, a list such as \"BW, NA\", \"mixed\" or "
                "\"unknown\". Several columns of a register may hold origins."},
+    ColumnHelp{"imported_carats",
+               "From rules version 6: the imported part of production. Without sources, the row's are allocated."},
     ColumnHelp{"seals, approvers", "In a spreadsheet: values separated by semicolons or commas."},
     ColumnHelp{"source_carats", "In a register with one row for each source: the carats drawn from that source."},
     ColumnHelp{"carats_710231, usd_710231",

@@ -15,6 +15,7 @@
 #include "proto/base/formats.h"
 #include "proto/messages/event.h"
 #include "proto/messages/schema.h"
+#include "proto/rules_features.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
@@ -188,7 +189,9 @@ json::object all_fields(const Message& message) {
   json::object fields;
   for (const auto& [name, formatted] : message_to_json(message, numbers)) {
     const FieldDescriptor& field = *field_named(type, name);
-    if (field_option(field).confidential_only() && !is_set_in(message, field)) continue;
+    const v1::FieldOption& option = field_option(field);
+    const bool is_rare = option.confidential_only() || has_feature(option.since(), RulesFeature::kMixedProduction);
+    if (is_rare && !is_set_in(message, field)) continue;
     fields[name] = is_typed_by_users(field) ? complete_field(message, field, formatted) : json::value(kEncryptedText);
   }
   if (!message.GetReflection()->GetUnknownFields(message).empty()) fields[kUnreadableKey] = kUnreadableText;

@@ -17,7 +17,8 @@ namespace kimberlite::cli {
 /// Returns every field of the message, named and formatted as message_to_json does. An unset field is null, except that
 /// numbers and flags without presence tracking are 0 or false. An event becomes its "action" followed by its fields.
 /// A listing of unconnected participants has one text for each participant. Data that this release cannot decode is
-/// reported under "unreadable". A field that only confidential networks accept appears only if it is set.
+/// reported under "unreadable". A field that only confidential networks accept appears only if it is set, and so
+/// does one from rules version 6 on, which few events have.
 boost::json::object all_fields(const google::protobuf::Message& message);
 
 /// One scalar value of a message, at any nesting depth.

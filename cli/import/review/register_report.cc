@@ -102,12 +102,15 @@ void print_totals(const registers::SheetReading& reading, std::ostream& out) {
     // A list of receipts may lack a column, whose figures are then taken from the certificates.
     if (sum == 0 && reading.kind != SheetKind::kStatistics) continue;
     const std::size_t flow = key.find('_');
+    const bool is_part = key == "imported_carats" || key == "mined_carats";
     out << ", ";
     if (!registers::is_amount_key(key))
       out << sum << ' ' << (sum == 1 && key.ends_with('s') ? key.substr(0, key.size() - 1) : key);
     else
       out << format_hundredths_grouped(sum) << (key.ends_with("usd") ? " USD" : " carats")
-          << (reading.kind == SheetKind::kStatistics ? " of " + key.substr(0, flow) : "");
+          << (reading.kind == SheetKind::kStatistics ? " of " + key.substr(0, flow)
+              : is_part                              ? " " + key.substr(0, flow)
+                                                     : "");
   }
   if (totals.days) {
     out << ", " << format_date(totals.days->first);

@@ -10,14 +10,15 @@ import {amountIn, parseWeight, textInput} from './controls';
 export class ImportedWeight {
   readonly element: HTMLElement;
   private readonly input: HTMLInputElement;
-  private readonly rest = h('p', {id: 'mined-part', class: 'soft', 'aria-live': 'polite'});
+  private readonly rest = h('small', {id: 'mined-part', class: 'below', 'aria-live': 'polite'});
 
   /// `goodsWeight` returns the weight typed so far, in hundredths of a carat. If the field `isOptional`, an empty one
   /// means that nothing was imported.
   constructor(values: Fields, private readonly goodsWeight: () => bigint, private readonly isOptional = false) {
     this.input = textInput('imported_centicarats', values['imported_carats'], {inputmode: 'decimal'});
     const hint = translate(isOptional ? 'correct_imported_hint' : 'imported_weight_hint');
-    this.element = h('div', {}, field(translate('field_imported_carats'), this.input, {hint, isOptional}), this.rest);
+    this.element = field(translate('field_imported_carats'), this.input, {hint, isOptional});
+    this.element.append(this.rest);
   }
 
   /// Returns the weight typed so far, in hundredths of a carat.

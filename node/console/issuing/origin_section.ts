@@ -19,12 +19,13 @@ function productionFields(context: FormContext, values: Fields, isMixed: () => b
   const origin = textInput('origin', values['origin']);
   const origins = textInput('origins', textsOf(values['origins']).join('; '));
   const zone = textInput('zone', values['zone']);
+  const originField = field(translate('paper_origin'), origin);
   const more =
       h('details', {class: 'stack', open: origins.value !== ''}, h('summary', {}, translate('origin_more')),
         field(translate('origin_further'), origins, {hint: translate('origin_further_hint'), isOptional: true}));
   // A trader cannot read which areas are closed, so the zone is always in view, and its hint says when it is required.
   const element =
-      h('div', {class: 'stack'}, field(translate('paper_origin'), origin),
+      h('div', {class: 'stack'}, originField,
         context.fields.has('zone') ?
             field(translate('field_zone'), zone, {hint: translate('origin_zone_hint'), isOptional: true}) :
             null,
@@ -41,7 +42,10 @@ function productionFields(context: FormContext, values: Fields, isMixed: () => b
   return {
     element,
     read: (answers) => ({...readOrigins(answers), zone: answers.optional(zone, (text) => plainCode('holder', text))}),
-    update: () => more.hidden = isMixed(),
+    update: () => {
+      more.hidden = isMixed();
+      originField.querySelector('label')?.replaceChildren(translate(isMixed() ? 'field_mined_origin' : 'paper_origin'));
+    },
     typed: () => ({origin: origin.value, origins: [origins.value], zone: zone.value})
   };
 }

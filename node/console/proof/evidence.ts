@@ -46,8 +46,8 @@ function parse(file: Uint8Array): Message {
 /// Returns the state keys of the chain's certificates, lots, licences and assessed notes, the subject first.
 function assessedKeys(chain: Chain): string[] {
   const notes = assessedNoteKeys(chain);
-  return [...new Set(
-      [...chain.steps.map(({id, licence}) => licence === undefined ? id : `licence/${licence}`), ...notes])];
+  const records = chain.steps.filter(({kind}) => kind !== 'mined_part');
+  return [...new Set([...records.map(({id, licence}) => licence === undefined ? id : `licence/${licence}`), ...notes])];
 }
 
 /// Verifies a file and recomputes its chain. Throws Rejection. For a large file, it pauses regularly and calls

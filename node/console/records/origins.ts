@@ -21,8 +21,11 @@ export function originsIn(row: Partial<Cells<'origin'|'origins'|'unknown_origin'
 }
 
 /// Reads the origins of an event.
-export function originsOf({origin, origins, unknown_origin: hasUnknown}: Fields): Origins {
-  return {codes: [origin, origins].flat().filter(Boolean).map(String), hasUnknown: hasUnknown === true};
+export function originsOf({origin, origins, mined_origin: mined, unknown_origin: hasUnknown}: Fields): Origins {
+  const codes = [origin, origins].flat().filter(Boolean).map(String);
+  // An application can list only the origins of its imported part.
+  const lacksMined = mined && codes.length > 0 && !codes.includes(String(mined));
+  return {codes: lacksMined ? [...codes, String(mined)].sort() : codes, hasUnknown: hasUnknown === true};
 }
 
 /// Returns the origins of an event as a certificate states them, or "" if it has none. `known` has names by code.

@@ -71,6 +71,8 @@ void add_to_totals(const ImportLine& line, Totals& totals) {
   bool dated = false;
   for (const auto* field : fields_in(*content->kind->type)) {
     if (can_sum(field)) {
+      // Few certificates have the parts of mixed production.
+      if (field_option(*field).since() > content->kind->since && !reflection.HasField(message, field)) continue;
       std::int64_t& sum = totals.sums[json_name(*field)];
       sum = checked_add(sum, figure_in(message, *field)).value_or(sum);
     } else if (!dated && is_date_field(field) && reflection.HasField(message, field)) {

@@ -14,9 +14,10 @@ namespace {
 constexpr std::string_view kTablesWithMinedIn[] = {
     "certificates", "exports", "imports", "lots", "parcels", "stock", "stock_balances", "work_queue", "written_off"};
 /// The other tables in which one cell states all origins of some goods.
-constexpr std::string_view kOtherTablesOfGoods[] = {"corrections", "event_cert_issue", "event_participant_admit_stock"};
-constexpr std::string_view kColumnsOfOrigins[] = {"origin",         "origins",      "before_origin",
-                                                  "before_origins", "after_origin", "after_origins"};
+constexpr std::string_view kOtherTablesOfGoods[] = {"corrections", "event_cert_issue", "event_correct_certificate",
+                                                    "event_participant_admit_stock"};
+constexpr std::string_view kColumnsOfOrigins[] = {"origin",       "origins",       "before_origin", "before_origins",
+                                                  "after_origin", "after_origins", "mined_origin"};
 /// These tables have a row for each declared origin, in the column `value` or `origin`.
 constexpr std::string_view kTablesByOrigin[] = {
     "certificates_origins", "event_cert_issue_origins", "event_participant_admit_stock_origins", "lots_origins",

@@ -113,18 +113,19 @@ test('so do a ban’s new fields and the minimum tolerance, unless the related r
   }
 });
 
-test('the console’s list of the fields that need the second format follows the schema', async () => {
+test('the console’s list of the fields that need a later format follows the schema', async () => {
   const {records, messages} = JSON.parse((await request(node, '/v1/schema')).body);
   // Returns a message for each field, in which only that field is set.
-  const samples = (message, isInNewField) => messages[message].flatMap(({name, number, kind, since, message}) => {
-    const isNew = isInNewField || name === 'pending' && message.endsWith('PendingCorrection') ||
+  const samples = (message, outerFormat) => messages[message].flatMap(({name, number, kind, since, message}) => {
+    const isNew = name === 'pending' && message.endsWith('PendingCorrection') ||
         since > 4 && !['proposals', 'granted_ms'].includes(name);
-    if (kind !== 'message') return [{name, isNew, fields: [[number, ['text', 'bytes'].includes(kind) ? 'X' : 1]]}];
-    return samples(message, isNew).map((inner) => ({...inner, fields: [[number, inner.fields]]}));
+    const format = Math.max(outerFormat, since > 5 ? 3 : isNew ? 2 : 1);
+    if (kind !== 'message') return [{name, format, fields: [[number, ['text', 'bytes'].includes(kind) ? 'X' : 1]]}];
+    return samples(message, format).map((inner) => ({...inner, fields: [[number, inner.fields]]}));
   });
   for (const {prefix, message} of records)
-    for (const {name, isNew, fields} of samples(message, prefix === 'write-off/'))
-      assert.equal(requiredFormat(new Map([[prefix, encode(fields)]])), isNew ? 2 : 1, `${prefix} ${name}`);
+    for (const {name, format, fields} of samples(message, prefix === 'write-off/' ? 2 : 1))
+      assert.equal(requiredFormat(new Map([[prefix, encode(fields)]])), format, `${prefix} ${name}`);
 });
 
 test('the console rejects signed write-offs that do not fit the received weight', async () => {

@@ -112,6 +112,7 @@ TEST_F(GuidedCorrection, OriginsAndWeightFollowTheSources) {
   // A mixed re-export of an early rules version lists no origins.
   v1::CertificateRecord reexport = world_.state().certificate(kNumber);
   reexport.set_number("EC-0000001");
+  reexport.set_basis(v1::BASIS_REEXPORT);
   reexport.clear_origin();
   reexport.clear_origins();
   reexport.add_sources()->set_number(kNumber);
