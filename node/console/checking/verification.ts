@@ -23,6 +23,8 @@ const shownFields: ShownField[] = [
   ['weight_centicarats', 'carats', 'carats'],
   ['received_centicarats', 'received_carats', 'received'],
   ['written_off_centicarats', 'written_off_carats', 'carats'],
+  ['mined_centicarats', 'mined_carats', 'name_mined_carats'],
+  ['mined_origin', 'mined_origin', 'name_mined_origin'],
   ['allocated', 'allocated', 'name_sources'],
   ['state', 'state', 'state'],
   ['printed_number', 'printed_number', 'name_printed_number'],

@@ -75,7 +75,6 @@ export const issuingTexts = {
   field_imported_carats: 'Imported weight',
   field_mined_carats: 'Weight of the mined part',
   field_mined_origin: 'Origin of the mined part',
-  paper_mined_part: 'Mined part',
   imported_weight_hint: 'The carats that came from other countries. The rest counts as your own production.',
   imported_weight_missing: 'Enter how many of the carats were imported.',
   imported_weight_whole:
