@@ -21,8 +21,8 @@
 #include "node/facts/rules_view.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/certificate/deliveries.h"
-#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/corrections/draws.h"
+#include "node/ledger/lookups/mined_part.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/transaction.h"
@@ -177,6 +177,9 @@ bool has_identical_values(const EventContent& event, const json::object& typed,
   for (int index = 0; index < event.kind->type->field_count(); ++index) {
     const auto& field = *event.kind->type->field(index);
     if (field.name().contains("origin") || field.name() == "late_cause") continue;
+    if (field.name() == "imported_centicarats" && is_empty(*event.message, field) &&
+        !ledger::is_mixed_production(certificate))
+      continue;
     const bool is_as_declared = is_omitted(*event.message, field, typed);
     if (is_as_declared && field_option(field).default_() != v1::FieldOption::AS_DECLARED) continue;
     const std::string name = json_name(field);
@@ -210,6 +213,8 @@ Comparison compare_event_fields(const EventContent& event, const json::object& t
     const std::string name = json_name(field);
     // The reason for a delay describes no goods.
     if (name == "late_cause") continue;
+    // A re-export may state its whole weight as imported, or none of it.
+    if (name == "imported_carats" && certificate.basis() != v1::BASIS_PRODUCTION) continue;
     // The user did not choose allocated sources, and a correction may have named the true ones since.
     if (name.contains("origin") || (is_allocated && (name == "sources" || name == "allocated"))) continue;
     const json::value* value = event_fields.if_contains(name);

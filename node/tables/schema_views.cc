@@ -65,7 +65,6 @@ constexpr std::pair<std::string_view, std::string_view> kOtherDuties[] = {
     {"handover", "chair.handover"},
     {"review_to_confirm", "review.confirm"},
     {"export_note_to_add", "export.note"},
-    {"shipment_to_correct", "correct.certificate"},
     {"to_replace", "cert.replace"},
     {"discrepancy", "receipt.confirm"},
     {"stock_to_compare", "receipt.confirm"},

@@ -42,7 +42,7 @@ function partFacts({certificate, participants}: Contents): [string, Child][] {
   const {mined_centicarats: mined, mined_origin: origin, weight_centicarats: weight} = certificate;
   if (!mined) return [];
   return [
-    [translate('paper_mined_part'), [carats(mined), h('small', {}, territoryName(String(origin), participants))]],
+    [translate('chain_mined_part'), [carats(mined), h('small', {}, territoryName(String(origin), participants))]],
     [translate('field_imported_carats'), carats(Number(weight) - Number(mined))],
   ];
 }

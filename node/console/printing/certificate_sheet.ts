@@ -44,8 +44,8 @@ function detailsOf(sheet: Sheet) {
     box: (width: Width, name: string, missing?: TextKey, below?: Child) =>
         box(width, own[name]?.box ?? '', stacked(part(name, 'label')), h('p', {class: 'stated'}, value(name, missing)),
             below),
-    id: (name: string) => own[name]?.text ?
-        h('small', {class: 'id-line'}, h('span', {}, stacked(part(name, 'label'))), ' ', value(name)) :
+    id: (name: string, after?: Child) => own[name]?.text ?
+        h('small', {class: 'id-line'}, h('span', {}, stacked(part(name, 'label'))), ' ', value(name), after) :
         null
   };
 }
@@ -97,7 +97,9 @@ function identification(sheet: Sheet, details: Details): HTMLElement {
 /// A longer list of origins gets the sheet's whole width.
 const narrowOriginsMax = 4;
 
-function shipment({certificate, seals = []}: Sheet, details: Details): Child {
+function shipment({certificate, names, seals = []}: Sheet, details: Details): Child {
+  const minedIn =
+      stacked(() => certificate['mined_origin'] ? territoryName(String(certificate['mined_origin']), names) : '');
   const isWide = originsIn(certificate).codes.length > narrowOriginsMax;
   const zone = certificate['zone'] ? [phrase('field_zone'), `: ${certificate['zone']} `] : null;
   const sealText = seals.length > 0 ? seals.join(', ') : phrase('not_reported');
@@ -106,7 +108,10 @@ function shipment({certificate, seals = []}: Sheet, details: Details): Child {
         '',
         details.box(
             isWide ? 'all' : 6, 'origin', 'paper_mixed',
-            [details.id('mined_carats'), h('small', {}, zone, details.value('allocated'))]),
+            [
+              details.id('mined_carats', [' · ', minedIn]),
+              h('small', {}, zone, zone && certificate['allocated'] ? '· ' : null, details.value('allocated'))
+            ]),
         details.box(isWide ? 12 : 6, 'exporter'), details.box('side', 'importer')),
     boxes(
         '', details.box(3, 'parcels'), box(9, 11, phrase('paper_seals'), h('p', {class: 'stated'}, sealText)),

@@ -4,11 +4,11 @@
 #include <string>
 
 #include "kimberlite/v1/event.pb.h"
-#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/confidentiality.h"
+#include "node/ledger/lookups/mined_part.h"
 #include "proto/base/decimal.h"
 
 namespace kimberlite::ledger {

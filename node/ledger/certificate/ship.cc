@@ -59,8 +59,9 @@ Result<void> enter_shipment(const Context& context, v1::CertificateRecord& certi
   TRY(require_state(context, certificate));
   if (certificate.overdue_entry() && !is_correction)
     return fail(
-        Reason::BAD_DATES, "number",
-        "this production was entered after the period for late entries, so its shipment needs a second key",
+        Reason::WRONG_STATE, "number",
+        "the certificate is issued, but was entered after the period for late entries, so its shipment needs a second "
+        "key",
         "Enter the date of shipment and the seals as a correction" + by_correction("correct.certificate") + ".");
   const bool may_be_any_age = is_correction || certificate.corrections() > 0 ||
                               (certificate.basis() == v1::BASIS_REEXPORT && !certificate.late_cause().empty());

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/controls.h"
 #include "node/ledger/controls/licences.h"
@@ -15,6 +14,7 @@
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/closed_areas.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/mined_part.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/subjects.h"
@@ -250,7 +250,8 @@ Result<void> apply(Context& context, const v1::ExportNote& event) {
     return fail(Reason::SOURCES_NOT_EQUAL, "sources",
                 concat({"the weights taken from the production or purchase notes add up to ", format_hundredths(carats),
                         " ct, but the certificate's ", is_mixed_production(certificate) ? "mined part" : "weight",
-                        " is ", format_hundredths(mined_weight(certificate)), " ct"}));
+                        " is ", format_hundredths(mined_weight(certificate)), " ct"}),
+                is_mixed_production(certificate) ? "List only the notes of the carats that you mined." : "");
   v1::ExportNoteRecord note;
   note.set_number(event.number());
   *note.mutable_sources() = event.sources();

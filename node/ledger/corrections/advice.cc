@@ -7,11 +7,11 @@
 
 #include "kimberlite/v1/corrections.pb.h"
 #include "node/ledger/certificate/dates.h"
-#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/steps.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/corrections/proposals.h"
 #include "node/ledger/corrections/signatures.h"
+#include "node/ledger/lookups/mined_part.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
 

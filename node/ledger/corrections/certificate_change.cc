@@ -9,7 +9,6 @@
 #include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/issue.h"
-#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/ship.h"
@@ -21,6 +20,7 @@
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/closed_areas.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/mined_part.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/recording/printed_certificates.h"
@@ -395,7 +395,7 @@ Result<void> CertificateChange::guard_production_dates(bool widens) {
   TRY(mark_if_overdue(context_, after_));
   if (!after_.overdue_entry()) return {};
   change_.passes_deadline = true;
-  // The earlier dates count too, or a correction could move the goods out of an expert's sight.
+  // The earlier dates count too, or a correction could avoid an expert by moving them.
   for (const v1::CertificateRecord& version : {before_, after_}) {
     need_experts_of(version.issue_day());
     if (version.shipped_ms() != 0) need_experts_of(day_of_shipment(version));

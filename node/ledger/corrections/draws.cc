@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "node/ledger/certificate/duplicates.h"
-#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/controls/mines.h"
 #include "node/ledger/lookups/amounts.h"
+#include "node/ledger/lookups/mined_part.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/decimal.h"
 

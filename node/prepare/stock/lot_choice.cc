@@ -10,9 +10,9 @@
 
 #include "node/facts/concerns/assessor.h"
 #include "node/facts/rules_view.h"
-#include "node/ledger/certificate/mined_part.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/mined_part.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/rules_version/rules_version.h"
 #include "node/ledger/state_key.h"
@@ -317,6 +317,8 @@ class LotChoice {
     if (!result_.producer.empty()) message.add_remedy(own_production_advice(result_.producer));
     if (!result_.producer.empty() && !demand_.is_write_off && !demand_.corrected)
       message.add_remedy(ledger::advice_on_mixing(ledger::newest_rules(state_).number()));
+    if (!demand_.mined_origin.empty() && demand_.origins.single() == demand_.mined_origin)
+      message.add_remedy("List the origins of the imported goods too.");
     if (omits_supplements_)
       message.add_remedy(
           "Carats that may be from later supplements are left out. If they had arrived by then, name their lots.");

@@ -25,6 +25,8 @@
 namespace kimberlite::registers {
 namespace {
 
+constexpr std::string_view kImportedKey = "imported_carats";
+
 /// Gives a row that states no basis the one that its imported weight implies.
 void follow_imported_weight(ImportLine& line, ValueMarks& marks) {
   if (!line.event || line.event->certificate_issue().imported_centicarats() == 0) return;
@@ -178,9 +180,11 @@ CertificateRows::Draft CertificateRows::read(Row& row, const Draft* first) {
     line.keep_first(Error{Reason::MALFORMED_NUMBER, std::string(kNumberKey), "the row has no certificate number",
                           "Enter the number, such as BW-0002601."});
   line.keep_first(companies_.name_in_causes(line.fields));
-  // The row says that there is no such trader, which may differ from a certificate that is already issued.
-  for (const Input& input : inputs_)
+  // The row says that there is no such trader or part, which may differ from a certificate that is already issued.
+  for (const Input& input : inputs_) {
     if (is_trader_key(input.name) && event_.name == kIssueEvent) line.fields.emplace(input.name, "");
+    if (input.name == kImportedKey && first == nullptr) line.fields.emplace(input.name, "0");
+  }
   read_line_metadata(line);
   read_printed(draft);
   if (!line.fault) read_event(line);
@@ -196,8 +200,8 @@ std::string CertificateRows::text_of(const Input& input, const Row& row, Draft& 
   std::string cell;
   for (const std::size_t at : input.places) {
     const std::string more = columns_.value_or_above(row, at);
-    // A dash says that there is no further origin, or no source.
-    if (more.empty() || (more == "-" && (!cell.empty() || key == kSourcesKey))) continue;
+    // A dash says that there is no further origin, no source, or no imported part.
+    if (more.empty() || (more == "-" && (!cell.empty() || key == kSourcesKey || key == kImportedKey))) continue;
     if (key == kOriginKey && !cell.empty() && normalized_words(more) == "n a") continue;
     if (key == kOriginKey && cell.size() > 2 && cell != to_upper_ascii(cell) && to_upper_ascii(more) == "NA")
       draft.line.keep_first(Error{Reason::FIELD_OUT_OF_RANGE, key,

@@ -109,6 +109,8 @@ SELECT key, importer, exporter, printf('%s%s', r.quotes, u.quotes) AS unclear,
 FROM receipts r LEFT JOIN spares w ON w.owner = importer AND confirmation = stock_statement
 LEFT JOIN unexplained u ON u.owner = importer;
 
+CREATE INDEX certificates_overdue ON certificates (state, key) WHERE overdue_entry;
+
 -- The duties of participants and experts about certificates. The view `duties` maps each certificate state to a duty,
 -- and to who must act: the exporter, the importer or an expert.
 --
@@ -118,7 +120,7 @@ CREATE VIEW certificate_duties AS
 WITH now AS (
   SELECT substr(clock, 1, 10) AS day, confirmation_clock_days || ' days' AS time FROM tables, parameters_now
 ), overdue_entries AS (  -- Production that awaits a shipment of the past, and so does not lapse with its expiry.
-  SELECT key FROM certificates WHERE overdue_entry AND state IN states_in(unshipped)
+  SELECT key FROM certificates INDEXED BY certificates_overdue WHERE overdue_entry AND state IN states_in(unshipped)
 ), steps AS (
   SELECT iif(side = 'exporter', exporter, importer) AS party, iif(side = 'exporter', importer, exporter) AS partner,
          CASE WHEN duty_id IN ('to_arrive', 'to_confirm')
@@ -131,7 +133,7 @@ WITH now AS (
                   AND NOT EXISTS (
                     WITH RECURSIVE numbers(id) AS (SELECT o.key UNION SELECT replaces FROM numbers, certificates l WHERE l.key = id)
                     SELECT 1 FROM numbers CROSS JOIN export_notes n WHERE n.key = id)) THEN 'export_note_to_add'
-              WHEN duty_id = 'to_ship' AND c.key IN overdue_entries THEN 'shipment_to_correct'
+              WHEN duty_id = 'to_ship' AND c.key IN overdue_entries THEN 'to_correct'
               ELSE duty_id END AS duty_id,
          event IN ('cert.arrive', 'receipt.confirm') AS is_receipt, c.key,
          CASE WHEN c.key IN overdue_entries THEN NULL WHEN shipped IS NULL THEN expiry_date WHEN c.state IN states_in(under_way)
@@ -171,10 +173,11 @@ WITH now AS (
   JOIN certificates_approvers a ON a.key = c.key
   WHERE side = 'expert' AND (expiry_date >= day OR c.key IN overdue_entries)
   UNION ALL
-  SELECT exporter, CASE WHEN expiry_date < day THEN 'to_expire' WHEN key IN (SELECT key FROM certificates_approvers)
+  SELECT exporter, CASE WHEN expiry_date < day AND key NOT IN overdue_entries THEN 'to_expire'
+                        WHEN key IN (SELECT key FROM certificates_approvers)
                         THEN 'waits_for_an_expert' ELSE 'to_void' END, key, expiry_date, importer, NULL
   FROM now, certificates INDEXED BY certificates_by_state
-  WHERE state IN states_in(unshipped) AND (state <> 'issued' OR expiry_date < day)
+  WHERE state IN states_in(unshipped) AND (state <> 'issued' OR (expiry_date < day AND key NOT IN overdue_entries))
   UNION ALL  -- One side has agreed that the goods will not arrive, so the other side must close.
   SELECT iif(k.value = exporter, importer, exporter), 'to_close', c.key, NULL, k.value, NULL
   FROM certificates_closing k CROSS JOIN certificates c ON c.key = k.key
@@ -283,6 +286,8 @@ SELECT participant, duty, about, due, partner, record, event, days_late,
               THEN 'Expect these goods, and check the ledger before you release them'
             WHEN duty_id = 'stock_to_compare' THEN 'Check whether these goods are in your opening stock before you confirm them' ||
               (SELECT iif(has_write_offs, '', '. If they are, sign a cert note with the exact text "in opening stock"') FROM rules_features)
+            WHEN duty_id = 'to_correct' AND EXISTS (SELECT 1 FROM certificates c WHERE c.key = about AND c.shipped IS NULL)
+              THEN 'Enter the shipment as a correction with --ship-date and --seal. If the goods never left, void the certificate'
             WHEN duty_id = 'to_expire'
                  AND EXISTS (SELECT 1 FROM certificates c WHERE c.key = about AND +c.state = 'issued' AND c.late_cause IS NOT NULL)
               THEN 'If the goods left in time, ship with --ship-date and --late-cause; otherwise record the expiry'

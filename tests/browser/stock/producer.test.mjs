@@ -85,7 +85,7 @@ test('an officer states the imported weight, and the certificate shows both part
   assert.match(await browser.text(), /Mined part\s+700\.00 ct\s+Botswana\s+Imported weight\s+300\.00 ct/);
   await officer.open('paper/BW-0000001');
   await browser.find('[data-detail=mined_carats]');
-  assert.match(await browser.text(), /Mined part\s+700\.00 ct · Botswana/);
+  assert.match(await browser.text(), /Mined carats\s+700\.00\s+· Botswana/);
 });
 
 test('a copy keeps the kind and the origins, but no weight', async () => {
@@ -157,6 +157,9 @@ test('a register needs one column, and next week its rows are unchanged', () => 
       ['BW-0000011', 'BW-0000012', 'BW-0000013', 'BW-0000014'].map(partsOf),
       [[undefined, undefined], ['100.00', 'BW', '20.00'], ['100.00', 'BW', '30.00'], [undefined, undefined, '40.00']]);
   assert.match(kimberlite('import', path, '--as', 'BW', '--check'), /4 unchanged/);
+  writeFileSync(path, readFileSync(path, 'utf8').replace('120,20,', '120,-,'));
+  assert.throws(
+      () => kimberlite('import', path, '--as', 'BW', '--check'), ({stdout}) => /3 unchanged, 1 changed/.test(stdout));
 });
 
 test('a trader applies with the imported weight, and the office allocates it', async () => {
@@ -176,6 +179,7 @@ test('a trader applies with the imported weight, and the office allocates it', a
 test('a forgotten export gets its true dates, and its page leads to the correction that ships it', async () => {
   send('CLOCK', {action: 'clock.advance', to: '2007-09-01T08:00:00Z'});
   issue('BW-0000021', 'IN', {...goods('80.00'), issue_date: '2007-04-02', late_cause: 'found in the register'});
+  assert.deepEqual((await rowsAt(node, 'today?about=BW-0000021')).map(({duty_id: duty}) => duty), ['to_correct']);
   assert.match(await officer.open('certificate/BW-0000021'), /second key/);
   await browser.press('Enter the shipment');
   await browser.choose('ship_day', '2007-04-03');

@@ -60,14 +60,16 @@ TEST(MessageFields, EveryFieldOfEveryProposedEventIsListed) {
   for (const EventKind& kind : event_kinds()) {
     const std::unique_ptr<google::protobuf::Message> event(
         google::protobuf::MessageFactory::generated_factory()->GetPrototype(kind.type)->New());
-    // The fields that plaintext networks lack are listed only if they are set.
+    // The fields that plaintext networks lack, and those from rules version 6 on, are listed only if they are set.
     for (int index = 0; index < kind.type->field_count(); ++index) {
       const auto* field = kind.type->field(index);
-      if (!field_option(*field).confidential_only()) continue;
+      if (!field_option(*field).confidential_only() && field_option(*field).since() < 6) continue;
       if (field->is_repeated())
         event->GetReflection()->AddMessage(event.get(), field);
       else if (field->type() == google::protobuf::FieldDescriptor::TYPE_BOOL)
         event->GetReflection()->SetBool(event.get(), field, true);
+      else if (field->type() == google::protobuf::FieldDescriptor::TYPE_INT64)
+        event->GetReflection()->SetInt64(event.get(), field, 1);
       else if (field->message_type() != nullptr)
         event->GetReflection()->MutableMessage(event.get(), field);
       else

@@ -135,7 +135,7 @@ TEST(HonestMistakes, CertificateFromOutageCanBeEnteredLate) {
   // From version 6, older production is accepted too, but one key cannot ship it.
   const v1::Event older = written(40, "BW-0000002", "no power in Gaborone for three weeks");
   accept(world, office_key("BW"), older);
-  expect_refused(world, office_key("BW"), ship("BW-0000002"), Reason::BAD_DATES);
+  expect_refused(world, office_key("BW"), ship("BW-0000002"), Reason::WRONG_STATE);
   World earlier = new_world(5);
   expect_refused(earlier, office_key("BW"), older, Reason::BAD_DATES);
 }

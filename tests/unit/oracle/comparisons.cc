@@ -143,6 +143,8 @@ void compare_concerns(const std::set<std::string>& listed, const Counterpart& co
     const v1::CertificateRecord& goods = certificate.record;
     const auto is_raised = [&](const std::string& code) { return certificate.concerns.find(code) != nullptr; };
     if (std::ranges::none_of(counterpart.concerns, is_raised)) continue;
+    // The goods of overdue production left in the past, so its task is the correction that ships it.
+    if (counterpart.name == "to_expire" && goods.overdue_entry()) continue;
     if (counterpart.is_open != nullptr &&
         (!counterpart.is_open(goods, world.today()) ||
          (!counterpart.passes_to_exporter &&

@@ -50,10 +50,10 @@ class ForgottenExport : public Producing {
 TEST_F(ForgottenExport, GetsItsTrueDatesAndShipsOnlyWithASecondKey) {
   refused("BW", with(forgotten(100), {{"late_cause", nullptr}}), Reason::BAD_DATES);
   by("BW", forgotten(100));
-  refused("BW", ship_late(99), Reason::BAD_DATES);
+  refused("BW", ship_late(99), Reason::WRONG_STATE);
   by("BW", amend(kNumber, {{"parcels", 5}}));
   ASSERT_EQ(certificate().corrections(), 1U);
-  refused("BW", ship_late(99), Reason::BAD_DATES);
+  refused("BW", ship_late(99), Reason::WRONG_STATE);
   by("BW", shipment_of(99));
   EXPECT_EQ(missing(), "second_key:BW");
   refused("BW", signature(), Reason::SIGNER_NOT_AUTHORISED);
@@ -64,7 +64,7 @@ TEST_F(ForgottenExport, GetsItsTrueDatesAndShipsOnlyWithASecondKey) {
 
 TEST_F(ForgottenExport, TheLastDayOfThePeriodNeedsNoSecondKey) {
   by("BW", forgotten(kLateEntryDays), ship_late(kLateEntryDays), forgotten(kLateEntryDays + 1, "BW-0000002"));
-  refused("BW", ship("BW-0000002"), Reason::BAD_DATES);
+  refused("BW", ship("BW-0000002"), Reason::WRONG_STATE);
   by("BW", shipment_of(0, "BW-0000002"));
   EXPECT_EQ(missing("BW-0000002"), "second_key:BW");
 }
@@ -121,7 +121,7 @@ TEST_F(ForgottenExport, OneKeyCannotIssueTodayAndBackdate) {
   EXPECT_EQ(missing(), "second_key:BW expert:ZA");
   by("BW", backdate(40));
   accept(world, root("BW"), signature());
-  refused("BW", ship_late(39), Reason::BAD_DATES);
+  refused("BW", ship_late(39), Reason::WRONG_STATE);
 }
 
 TEST_F(ForgottenExport, OneKeyCannotMakeItTimely) {

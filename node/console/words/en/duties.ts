@@ -92,7 +92,6 @@ export const dutyTexts = {
   duty_measure: 'measures to renew',
   duty_to_approve: 'exports to approve',
   duty_export_note_to_add: 'exports to link to production or purchase records before shipment',
-  duty_shipment_to_correct: 'late exports whose shipment must be entered as a correction',
   duty_to_correct: 'certificates to correct',
   duty_rest_to_come: 'partly received shipments',
   advice_to_expire: 'If the goods left in time, record the shipment with its true date instead.',

@@ -7,7 +7,6 @@
 
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/state.pb.h"
-#include "node/ledger/certificate/sources.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "proto/base/error.h"
 
@@ -53,7 +52,7 @@ struct StatedParts {
   std::int64_t mined{};
   std::int64_t imported{};
   std::string_view mined_origin;
-  const Sources* sources{};
+  const google::protobuf::RepeatedPtrField<v1::Source>* sources{};
   bool is_allocated{};
 };
 

@@ -1,4 +1,4 @@
-#include "node/ledger/certificate/mined_part.h"
+#include "node/ledger/lookups/mined_part.h"
 
 #include <string>
 
@@ -22,16 +22,17 @@ Result<void> require_no_mined_part(const StatedParts& parts) {
   if (parts.mined == 0 && parts.mined_origin.empty() && (parts.imported == 0 || parts.imported == parts.weight))
     return {};
   return fail(Reason::ORIGIN_NOT_PROVEN, field, "only a certificate for production has a mined and an imported part",
-              "Omit this field or, if you mined some of the goods, set the basis to production.");
+              "Omit this field. Goods that you partly mined need a new certificate with the basis production.");
 }
 
 Result<void> require_only_mined(const StatedParts& parts) {
   if (parts.is_allocated)
-    return fail(Reason::ORIGIN_NOT_PROVEN, "allocated", "production without imported goods has no sources to allocate",
-                "Omit this field or, if all the goods were imported, set the basis to reexport.");
+    return fail(Reason::ORIGIN_NOT_PROVEN, "allocated",
+                "production that states no imported weight has no sources to allocate",
+                "If all the goods were imported, set the basis to reexport.");
   if (!parts.sources->empty())
-    return fail(Reason::ORIGIN_NOT_PROVEN, "sources", "production without imported goods must not list sources",
-                "Remove the sources or, if all the goods were imported, set the basis to reexport.");
+    return fail(Reason::ORIGIN_NOT_PROVEN, "sources", "production that states no imported weight must not list sources",
+                "If all the goods were imported, set the basis to reexport.");
   if (parts.mined_origin.empty()) return {};
   return fail(Reason::ORIGIN_NOT_PROVEN, "mined_origin", "production without imported goods has no separate mined part",
               "Give the territory as the origin of the certificate.");
