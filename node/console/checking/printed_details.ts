@@ -40,8 +40,7 @@ export function printedDetails(fields: Fields, known: Map<string, string>): Reco
   add('exporter_trader', 5, 'paper_exporter_id');
   add('importer_trader', 6, 'paper_importer_id');
   details['origin'] = {box: 7, label: translate('paper_origin'), text: originText(fields, nameOf)};
-  add('mined_carats', 7, 'paper_mined_part',
-      (weight) => `${grouped(weight)} ct · ${nameOf(fields['mined_origin'] ?? '')}`);
+  add('mined_carats', 7, 'name_mined_carats', grouped);
   add('allocated', 7, 'paper_origin', () => translate('paper_allocated'));
   add('exporter', 8, 'paper_from', nameOf);
   add('importer', 9, 'paper_destination', nameOf);
