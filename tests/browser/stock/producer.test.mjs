@@ -85,7 +85,7 @@ test('an officer states the imported weight, and the certificate shows both part
   assert.match(await browser.text(), /Mined part\s+700\.00 ct\s+Botswana\s+Imported weight\s+300\.00 ct/);
   await officer.open('paper/BW-0000001');
   await browser.find('[data-detail=mined_carats]');
-  assert.match(await browser.text(), /Mined carats\s+700\.00\s+· Botswana/);
+  assert.match(await browser.text(), /Mined carats\s+700\.00\s+·\s+Botswana/);
 });
 
 test('a copy keeps the kind and the origins, but no weight', async () => {
