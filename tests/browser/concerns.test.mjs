@@ -366,9 +366,10 @@ test('the importing trader’s lists and pages', async () => {
   for (const one of some) {
     await open(`/my/${one.number}`, 'main .card');
     const {concerns, text} = await shownIn('main');
-    // IN's only case is a re-export, whose source this trader may not read.
+    // IN's only case and TZ's added stock are re-exports, whose sources this trader may not read.
+    const hasSources = exporterOf(one) === 'IN' || one.code === 'production_as_stock';
     const hidden = 'Not checked, or not visible to you: the sources of the goods.';
-    assert.equal(text.includes(hidden), exporterOf(one) === 'IN', one.number);
+    assert.equal(text.includes(hidden), hasSources, one.number);
     assertShown(one, {concerns, text: text.replace(hidden, '')});
   }
 });

@@ -17,8 +17,8 @@ const {cases} = JSON.parse(readFileSync('tests/data/concerns.json', 'utf8'));
 const texts = JSON.parse(readFileSync('node/console/words/concerns/en.json', 'utf8'));
 /// The codes that only a node finds.
 const nodeCodes = [
-  'footprint_differs', 'footprint_matches', 'measure_proposed', 'origin_unstated', 'received_despite_ban', 'restricted',
-  'search_limit', 'trader_message'
+  'footprint_differs', 'footprint_matches', 'measure_proposed', 'origin_unstated', 'production_as_stock',
+  'received_despite_ban', 'restricted', 'search_limit', 'trader_message'
 ];
 /// The codes that both verifiers have found.
 const compared = new Set();

@@ -170,6 +170,8 @@ void compare_tasks(const std::set<std::string>& listed, const v1::CertificateRec
       if (has_task) report.reached.insert(name_of(attempt));
       // An office may still comment on a voided record, but need not.
       if (!has_task && (attempt.is_optional || goods.state() == v1::CERTIFICATE_STATE_VOIDED)) continue;
+      // Likewise, it may let overdue production expire, but its task is to record the shipment.
+      if (!has_task && attempt.action == "cert.expire" && goods.overdue_entry()) continue;
       if (const std::string refusal = rules.refusal(party, attempt, goods); has_task != refusal.empty())
         report.disagree(name_of(attempt), absl::StrCat(party, has_task ? " has a" : " has no", " task about ",
                                                        goods.number(), " (", v1::CertificateState_Name(goods.state()),
