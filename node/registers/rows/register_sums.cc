@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "kimberlite/v1/options.pb.h"
 #include "node/registers/mapping/column_fields.h"
 #include "node/registers/rows/cell_values.h"
 #include "proto/base/decimal.h"

@@ -59,7 +59,7 @@ class Allocating : public testing::Test {
 
   boost::json::array entries(const std::vector<boost::json::object>& events, const test::Signer& signer) {
     const auto height = std::stoull(ledger_.rows("SELECT height FROM tables").front());
-    CompletionContext context{.state = world_.state(), .status = WorldStatus{world_.now()}, .genesis_time = {}};
+    CompletionContext context{.state = world_.state(), .status = test::WorldStatus{world_.now()}, .genesis_time = {}};
     context.lookups.height = height + lag_;
     context.lookups.tables = context.lookups.stock = [&](const std::string& target) -> std::optional<TableResponse> {
       return TableResponse{tables::to_json(tables::run_query(database_, tables::parse_query(target).value()).value())};
