@@ -67,9 +67,8 @@ Remedy advice_on_age(const Context& context, std::int32_t late_days) {
   return concat({"Older production can be entered from rules version ",
                  std::to_string(first_version_with(RulesFeature::kProductionAtAnyAge)),
                  ", or after a motion has raised late_entry_days. Until then, use the earliest allowed date, ",
-                 format_date(today(context) - late_days),
-                 ", and state the true dates in a note (event cert.note). The statistics and the checks of measures "
-                 "then use the false dates."});
+                 format_date(today(context) - late_days), ", and state the true dates in a note (event cert.note). ",
+                 "The statistics and the checks of measures then use the false dates."});
 }
 
 Result<void> check_dates(const Context& context, const v1::CertificateIssue& event) {

@@ -99,8 +99,8 @@ Remedy advice_on_mixing(std::uint32_t rules_version) {
   return concat({"Own and imported stones can share a certificate from rules version ",
                  std::to_string(first_version_with(RulesFeature::kMixedProduction)), ". Under version ",
                  std::to_string(first_version_with(RulesFeature::kCorrections)),
-                 ", a motion can add your production to your stock (event stock.add), from which you "
-                 "re-export it with the imports. The ledger then counts your own stones as a re-export, cannot trace "
+                 ", a motion can add your production to your stock (event stock.add), from which you ",
+                 "re-export it with the imports. The ledger then counts your own stones as a re-export, cannot trace ",
                  "them to a mine, and asks for no export note, zone or expert's approval."});
 }
 
