@@ -87,7 +87,8 @@ void report_to_watchdog(runtime::Node& node) {
 int wait_for_stop(const sigset_t& signals, runtime::Node& node, RunningSettings& settings) {
   const auto watchdog = runtime::watchdog_timeout();
   const auto interval = watchdog ? std::min(*watchdog / kPingsPerWatchdogTimeout, kStatusInterval) : kStatusInterval;
-  runtime::notify_service_manager("READY=1");
+  // The core thread reports later. Until then, the service manager would show no status, or the reason for a past wait.
+  runtime::notify_service_manager("READY=1\nSTATUS=started");
   while (true) {
     if (runtime::is_supervised()) report_to_watchdog(node);
     const int received = wait_for_signal(signals, interval);
