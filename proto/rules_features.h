@@ -298,6 +298,13 @@ enum class RulesFeature : std::uint8_t {
   kMixedProduction,
   /// With a reason, production can be issued at any age. After `late_entry_days`, its dates need a second key.
   kProductionAtAnyAge,
+
+  // Version 6: leaving the ledger.
+
+  /// A motion can list a connected participant as not connected. That suspends its keys and closes its stock.
+  kReturnToPaper,
+  /// A validator that could not leave with its participant is removed in the first epoch that allows it.
+  kDeparturesWaitForSeat,
 };
 
 /// One row of the feature table.
@@ -410,6 +417,8 @@ inline constexpr auto kRulesFeatures = std::to_array<RulesFeatureRow>({
     {RulesFeature::kLicenceValidWhenMined, "licence_valid_when_mined", 5},
     {RulesFeature::kMixedProduction, "mixed_production", 6},
     {RulesFeature::kProductionAtAnyAge, "production_at_any_age", 6},
+    {RulesFeature::kReturnToPaper, "return_to_paper", 6},
+    {RulesFeature::kDeparturesWaitForSeat, "departures_wait_for_seat", 6},
 });
 
 static_assert(

@@ -13,6 +13,7 @@
 #include "cli/terminal/context.h"
 #include "cli/terminal/table.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/membership/status.h"
 #include "proto/base/civil_time.h"
 #include "proto/text/typed_value.h"
@@ -61,7 +62,7 @@ CommandResult show_membership(const Context& context, const std::string& day) {
             ledger::membership_status_at(one, measures[one.code()], time);
         if (membership_status == ledger::MembershipStatus::kNotAdmitted) return;
         const bool is_member = membership_status < ledger::MembershipStatus::kWithdrawn;
-        const bool is_connected = !one.unconnected() && one.connected_ms() <= time.value;
+        const bool is_connected = ledger::is_connected_at(one, time);
         member_count += is_member ? 1 : 0;
         unconnected_count += is_member && !is_connected ? 1 : 0;
         const std::string powers = powers_of(membership_status, is_connected, chair == one.code());

@@ -16,6 +16,7 @@
 #include "cli/nodes/record_pages.h"
 #include "kimberlite/v1/roll.pb.h"
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/lookups/leavers.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
 #include "proto/text/message_json.h"
@@ -112,6 +113,66 @@ Result<std::set<std::string>> codes_on_ledger(const EventSession& session) {
   return taken;
 }
 
+/// Returns an empty record if the ledger has none under `key`.
+template <typename Record>
+Result<Record> ledger_record(const EventSession& session, const std::string& key) {
+  TRY_ASSIGN(const auto value, call_any_node(session.config, session.context.timeout_ms(),
+                                             [&](NodeClient& node) { return node.value(key); }));
+  Record record;
+  return value && record.ParseFromString(*value) ? record : Record();
+}
+
+/// A participant that returns to paper keeps its details, so they replace those of the shipped list.
+Result<void> restate_leaver(const EventSession& session, const ListingRequest& request, json::object& fields) {
+  if (request.all || request.entries.size() != 1 || request.entries.front().contains(':')) return {};
+  json::value& entry = fields.at("participants").at(0);
+  const std::string code = text_at(entry.get_object(), "code");
+  TRY_ASSIGN(const auto record, ledger_record<v1::ParticipantRecord>(session, "participant/" + code));
+  if (record.code().empty() || record.unconnected()) return {};
+  entry = {{"code", code},
+           {"name", record.name()},
+           {"member_states", std::max(record.member_states(), 1U)},
+           {"role", record.role()}};
+  if (record.withdrawn_ms() == 0)
+    entry.get_object()["admitted_date"] = format_date(day_of(TimeMs{record.admitted_ms()}));
+  TRY(visit_ledger_records<v1::DatedRegister>(session, "prefix/",
+                                              [&](const std::string& prefix, const v1::DatedRegister& dated) {
+                                                if (holder_at_time(dated, session.ledger_time) != code) return;
+                                                entry.get_object()["prefix"] = prefix;
+                                                entry.get_object()["digits"] = dated.holders().rbegin()->digits();
+                                              }));
+  fields.erase("territories");
+  return {};
+}
+
+/// A leaver's offer repeats the keys in its home folder. Those that the ledger has need no second registration.
+Result<void> omit_registered_keys(const EventSession& session, json::object& fields) {
+  const std::string code = text_at(fields, "code");
+  const auto is_registered = [&](const std::string& public_key) -> Result<bool> {
+    TRY_ASSIGN(const auto key, ledger_record<v1::KeyRecord>(session, "key/" + public_key));
+    if (key.party() == code && key.revoked_ms() != 0)
+      session.context.err << "warning: The "
+                          << (key.holder().empty() ? "node key" : "key of " + printable(key.holder()))
+                          << " was revoked, so the admission leaves it out. " << code
+                          << " can register a new one once it is connected.\n";
+    return key.party() == code;
+  };
+  for (const char* list : {"bodies", "traders"}) {
+    if (!fields.contains(list)) continue;
+    json::array unregistered;
+    for (const json::value& entry : fields.at(list).get_array()) {
+      TRY_ASSIGN(const bool is_known, is_registered(text_at(entry.get_object(), "public_key")));
+      if (!is_known) unregistered.push_back(entry);
+    }
+    fields[list] = std::move(unregistered);
+  }
+  if (text_at(fields, "node_key").empty()) return {};
+  TRY_ASSIGN(const bool has_node, is_registered(text_at(fields, "node_key")));
+  for (const char* name : {"node_key", "node_address"})
+    if (has_node) fields.erase(name);
+  return {};
+}
+
 Result<void> complete_listing(const EventSession& session, const EventArguments& arguments, json::object& fields) {
   ListingRequest request{.entries = arguments.lists.at(kListingArgument),
                          .all = arguments.switches.at(kListAllFlag),
@@ -125,6 +186,7 @@ Result<void> complete_listing(const EventSession& session, const EventArguments&
                 "Try again, or name each participant.");
   }
   TRY(fill_listing(request, fields));
+  if (session.status) TRY(restate_leaver(session, request, fields));
   for (const json::value& entry : fields.at("participants").get_array())
     if (const std::string caution = listing_caution(text_at(entry.get_object(), "code")); !caution.empty())
       session.context.err << "warning: " << caution << '\n';
@@ -134,10 +196,9 @@ Result<void> complete_listing(const EventSession& session, const EventArguments&
 /// If the admission connects a listed participant, keeps its prefix and tells the signer.
 Result<void> complete_connection(const EventSession& session, json::object& fields) {
   const std::string code = text_at(fields, "code");
-  TRY_ASSIGN(const auto value, call_any_node(session.config, session.context.timeout_ms(),
-                                             [&](NodeClient& node) { return node.value("participant/" + code); }));
-  v1::ParticipantRecord listed;
-  if (!value || !listed.ParseFromString(*value) || !listed.unconnected() || listed.withdrawn_ms() != 0) return {};
+  TRY_ASSIGN(const auto listed, ledger_record<v1::ParticipantRecord>(session, "participant/" + code));
+  if (ledger::is_leaver(listed)) TRY(omit_registered_keys(session, fields));
+  if (!listed.unconnected() || listed.withdrawn_ms() != 0) return {};
   std::set<std::string> prefixes;
   const auto note_own = [&](const std::string& prefix, const v1::DatedRegister& dated) {
     if (holder_at_time(dated, session.ledger_time) == code) prefixes.insert(prefix);
@@ -147,6 +208,8 @@ Result<void> complete_connection(const EventSession& session, json::object& fiel
   session.context.err << code
                       << " is listed as not connected, so this admission connects it. It keeps its admission date, its "
                       << "territories and its prefix " << absl::StrJoin(prefixes, ", ") << ".\n";
+  if (ledger::is_leaver(listed))
+    session.context.err << "Its keys resume, and only its own root key can carry the motion out.\n";
   return {};
 }
 

@@ -18,6 +18,7 @@
 #include "node/facts/verdicts/printed_certificate.h"
 #include "node/facts/verdicts/vouching.h"
 #include "node/guidance/actions.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/transaction.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
@@ -102,6 +103,14 @@ std::string after_recovery_key_change(const StateReader& state, const std::strin
                                     : ". Until then only the previous recovery key works, so keep it.");
 }
 
+std::string after_listing(const StateReader& state, const v1::ParticipantAddUnconnected& event) {
+  if (event.participants_size() != 1) return "";
+  const std::string& code = event.participants(0).code();
+  if (!ledger::is_leaver(stored_or_empty<v1::ParticipantRecord>(state, "participant/" + code))) return "";
+  return code + " is on paper.\nNext: its partners finish the open shipments (kimberlite today), and record its " +
+         "printed certificates (kimberlite record).";
+}
+
 std::string after_admission(const StateReader& state, const v1::ParticipantAdmit& event) {
   const auto participant = stored_or_empty<v1::ParticipantRecord>(state, "participant/" + event.code());
   // A former participant that rejoins keeps the time at which it once connected.
@@ -143,6 +152,7 @@ std::string next_step(const StateReader& state, const v1::Event& event, const st
            ". Use that id from now on.";
   if (event.has_key_register()) return after_key_registration(state, event.key_register());
   if (event.has_participant_admit()) return after_admission(state, event.participant_admit());
+  if (v1::ParticipantAddUnconnected listing; event.other().UnpackTo(&listing)) return after_listing(state, listing);
   if (event.has_participant_withdraw()) return after_withdrawal(state, party);
   if (v1::KeySeal change; event.other().UnpackTo(&change)) return after_recovery_key_change(state, signing_key, change);
   if (v1::StockWriteOff entry; event.other().UnpackTo(&entry))

@@ -4,7 +4,7 @@
 #include "cli/nodes/remote_state.h"
 #include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/motions.pb.h"
-#include "node/guidance/motion_deadline.h"
+#include "node/prepare/motion_deadline.h"
 #include "proto/base/civil_time.h"
 #include "proto/messages/event.h"
 #include "proto/rules_features.h"
@@ -43,8 +43,7 @@ Result<void> wrap_in_motion(const EventSession& session, EventDraft& draft) {
   if (given.closes.empty()) {
     RemoteState state = state_of_any_node(session.config, session.context.timeout_ms());
     TRY_ASSIGN(const TimeMs closes, state.read([&](const StateReader& records) {
-      return guidance::default_motion_deadline(records, draft.event, given.meeting, session.rules_version,
-                                               session.ledger_time);
+      return prepare::default_motion_deadline(records, draft.event, given.meeting, draft.party, session.ledger_time);
     }));
     draft.typed["closes"] = format_time(closes);
   }

@@ -106,7 +106,7 @@ boost::json::object displayed_fields(const google::protobuf::Message& record) {
     return fields_without_ciphertext(*certificate, kConfidentialCell, kConfidentialCell);
   boost::json::object fields = record_to_json(record);
   if (record.GetDescriptor() == v1::ParticipantRecord::descriptor() && fields.stable_erase("unconnected") > 0)
-    fields["connection"] = "not connected, so it has no keys, vote or duties; an admission connects it";
+    fields["connection"] = "not connected, so it has no vote or duties; an admission connects it";
   return fields;
 }
 

@@ -68,7 +68,9 @@ std::string limits_of_absence(const ProvenState& proven, const GenesisDocument& 
     return "No importer's record had this id, but the number may have other records." + caveat;
   const auto is_unconnected = genesis_records(genesis).read(
       [&](const StateReader& state) { return is_listed_as_unconnected(state, prefix_holder_now(state, number)); });
-  if (!is_unconnected.value_or(false)) return "";
+  if (!is_unconnected.value_or(false))
+    return "The exporter may have returned to paper since the ledger was founded, which this file cannot show. Check "
+           "the number at a node before you treat a printed certificate as forged.";
   return "The exporter did not use this ledger when it was founded, and importers record its certificates under other "
          "keys." +
          caveat;

@@ -27,12 +27,15 @@ bool is_only_for_recorded(const EventKind& event) {
 }
 
 /// Returns what to do instead of an event of a side that is not connected, or "" if the other side can sign it.
-std::string_view advice_for_absent_side(const EventKind& event, bool has_corrections) {
+std::string_view advice_for_absent_side(const EventKind& event, bool is_recorded, bool has_corrections) {
   const v1::EventOption::Signer role = event.option->signed_by();
   if (event.name == "receipt.confirm" || role == v1::EventOption::TRADER)
     return "When its import confirmation comes back on paper, run `kimberlite receipt record`.";
   if (event.name == "correct.trader") return "The exporter changes the trader with `kimberlite correct certificate`.";
   if (role == v1::EventOption::IMPORTING_BODY || event.name == "tech.close") return "";
+  if (!is_recorded)
+    return "If the goods have arrived, enter the printed certificate with `kimberlite record`. To undo its last step, "
+           "run `kimberlite correct undo`, which a motion must sign.";
   if (has_corrections && !is_only_for_recorded(event))
     return "To change the importer's record, run `kimberlite correct certificate` or `kimberlite correct cancel`.";
   return is_only_for_recorded(event)
@@ -67,7 +70,8 @@ Result<CertificateSigner> signer_on(const StateReader& state, const EventKind& e
   const bool is_exporters = role == v1::EventOption::EXPORTING_BODY;
   if (!(is_exporters ? sides.exporter : sides.importer)) return signer;
   signer.acts_for = is_exporters ? certificate.exporter() : certificate.importer();
-  const std::string_view advice = advice_for_absent_side(event, facts::is_in_force(state, RulesFeature::kCorrections));
+  const std::string_view advice =
+      advice_for_absent_side(event, is_recorded_id(signer.id), facts::is_in_force(state, RulesFeature::kCorrections));
   if (advice.empty()) return signer;
   return fail(Reason::NOT_CONNECTED, signer.id,
               signer.acts_for + " does not use this ledger, so it cannot sign this event", advice);

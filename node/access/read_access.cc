@@ -6,6 +6,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/lookups/confidentiality.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/membership/signing_key.h"
 #include "node/ledger/transaction.h"
@@ -40,6 +41,8 @@ Result<Reader> reader_of(const ledger::Transaction& state, const v1::NetworkReco
                          TimeMs time, bool accepts_delegates) {
   const auto participant = state.find<v1::ParticipantRecord>(key.party());
   const auto observer = state.find<v1::ObserverRecord>(key.party());
+  if (participant && ledger::is_leaver(*participant) && key.kind() == v1::KEY_KIND_ROOT)
+    return Reader{.scope = AccessScope::kOwnKeys, .participant = key.party(), .is_leaver = true};
   const bool left = (participant && participant->withdrawn_ms() != 0 && participant->withdrawn_ms() <= time.value) ||
                     (observer && observer->left_ms() != 0);
   if (left && !has_reapplied(state, key))
@@ -79,6 +82,8 @@ Result<Reader> holder_of_key(const PublicKey& key, std::string_view party, const
   const v1::NetworkRecord network = ledger::load_network(records);
   const TimeMs time = ledger::current_time(records, network, block_time);
   const auto record = ledger::key_in_force(records, key, party, time, network.rules().number());
+  if (!record && record.error().reason == Reason::NOT_CONNECTED)
+    return refuse({record.error().message.cause(), "Only its root key can still read (--read-as CODE)."});
   auto reader = record ? reader_of(records, network, *record, time, accepts_delegates) : refuse(record.error().message);
   if (!reader) return reader;
   reader->key = key;
@@ -120,6 +125,11 @@ Result<Reader> ReadAccess::token_holder(const Caller& caller, const AccessContex
   if (!reader) return reader;
   reader->expires_at = token.until;
   if (token.party != rules_.node || reader->is_observer) return reader;
+  // The node's copy of the ledger and its office records stay with a government that has returned to paper.
+  if (reader->is_leaver) {
+    reader->scope = AccessScope::kEverything;
+    reader->role = KeyRole::kGovernment;
+  }
   reader->is_local = reader->scope == AccessScope::kEverything || reader->scope == AccessScope::kOwnApplication;
   reader->is_local_trader = reader->scope == AccessScope::kOwnParcels;
   return reader;

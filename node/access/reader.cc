@@ -9,6 +9,8 @@
 #include "kimberlite/v1/confidential.pb.h"
 #include "kimberlite/v1/controls.pb.h"
 #include "kimberlite/v1/corrections.pb.h"
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/reviews.pb.h"
 #include "kimberlite/v1/state.pb.h"
@@ -191,6 +193,17 @@ bool is_public_total(const Reader& reader, const RecordKind* kind, std::string_v
   return ordinal(ledger::quarter_of(day_of(reader.ledger_time))) > ordinal(quarter) + kProvenTotalDelayQuarters;
 }
 
+/// Returns true if the record is a motion that admits the reader's participant, or the event in such a motion.
+bool admits_reader(const RecordKind* kind, const std::optional<std::string>& value, const Reader& reader) {
+  if (kind == nullptr || !value) return false;
+  if (v1::MotionRecord motion; kind->type == v1::MotionRecord::descriptor())
+    return motion.ParseFromString(*value) && motion.subject() == "admit:" + reader.participant;
+  v1::ProposalRecord proposal;
+  v1::Event event;
+  return kind->type == v1::ProposalRecord::descriptor() && proposal.ParseFromString(*value) &&
+         event.ParseFromString(proposal.event()) && event.participant_admit().code() == reader.participant;
+}
+
 constexpr std::string_view kAuditingKeys = "a participant or, if values are confidential, of an observer";
 
 /// Returns the error for an observer that requests the log, or the proof of a record with dollars.
@@ -212,7 +225,11 @@ std::unexpected<Error> access_denied(const Reader& reader, std::string_view what
   if (reader.scope == AccessScope::kOwnApplication)
     message.add_remedy(reader.participant +
                        " has not been admitted yet, so its key can read only its own application and reviews.");
-  if (reader.scope == AccessScope::kOwnKeys)
+  if (reader.is_leaver)
+    message.add_remedy(reader.participant +
+                       " has returned to paper, so other nodes show it only public records, its own keys (kimberlite "
+                       "query key_status) and the motion that connects it again.");
+  else if (reader.scope == AccessScope::kOwnKeys)
     message.add_remedy(
         "An administrator can read only public records and its participant's keys (kimberlite query key_status).");
   if (!reader.unrecognized_host.empty())
@@ -239,6 +256,7 @@ Result<void> may_read_record(const Reader& reader, std::string_view key, const s
     const bool whole = kind == nullptr || !value || !has_dollar_fields(*kind->type);
     return whole ? may_observe(reader, key, kind, value) : audit_denied(key);
   }
+  if (reader.is_leaver && admits_reader(kind, value, reader)) return {};
   if (reader.scope == AccessScope::kOwnApplication && is_review_of_reader(kind, value, reader)) return {};
   if (reader.scope == AccessScope::kOwnParcels && is_held_by_trader(kind, value, reader)) return {};
   if (reader.scope == AccessScope::kOwnParcels && is_recordings(kind) && own_recordings(value, reader) == value)

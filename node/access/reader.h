@@ -29,7 +29,7 @@ enum class AccessScope {
   kWithoutDollars,  ///< Observers: everything except dollar amounts and unpublished review reports.
   kOwnParcels,      ///< Traders: the certificates, licences, notes and write-offs that name them, and public records.
   kOwnApplication,  ///< Applicants: their own reviews and the public records.
-  kOwnKeys,         ///< Administrators: their participant's keys and the public records.
+  kOwnKeys,         ///< Administrators and leavers: their participant's keys and the public records.
   /// Anonymous clients: public records such as membership, measures and decisions, and the verdict on a certificate.
   kOpenRecords,
 };
@@ -60,6 +60,8 @@ struct Reader {
   bool is_local_trader = false;
   /// True for an observer that has the scope kEverything because the network has confidential values.
   bool is_observer = false;
+  /// True for the root key of a participant that has returned to paper. It can also read the motions that admit it.
+  bool is_leaver = false;
   /// The ledger's time, for a reader with a limited scope on a network with confidential values. Otherwise 0.
   TimeMs ledger_time = {};
   KeyRole role = KeyRole::kNone;

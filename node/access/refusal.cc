@@ -40,6 +40,8 @@ ledger::Refusal redacted_refusal(const StateReader& state, TimeMs block_time, co
   if (!signer && is_member(content.participant(), state, block_time)) return refusal;
   const Reader reader = signer.value_or(Reader{});
   if (reader.scope == AccessScope::kEverything || reader.scope == AccessScope::kWithoutDollars) return refusal;
+  // The rules refuse a leaver's event before they read its subject, unless that is the leaver itself.
+  if (reader.is_leaver) return refusal;
   const bool about_event = refusal.field.starts_with("events[");
   // The remedy is replaced too, because even the corrections that it suggests reveal the record's state.
   if (about_event && !may_read_subject(reader, state, content.events(static_cast<int>(refusal.event_index))))

@@ -199,10 +199,11 @@ UnconnectedSides unconnected_sides(const StateReader& state, const v1::Certifica
     const auto participant = ledger::Transaction(state).find<v1::ParticipantRecord>(code);
     return participant && participant->unconnected();
   };
-  // The side that entered the certificate has keys.
-  if (certificate.printed_number().empty())
-    return {.exporter = false, .importer = is_unconnected(certificate.importer())};
-  return {.exporter = is_unconnected(certificate.exporter()), .importer = false};
+  // The side that entered the certificate has keys, unless it has returned to paper. Older rules save that lookup.
+  const bool has_leavers = facts::is_in_force(state, RulesFeature::kReturnToPaper);
+  const bool is_recorded = !certificate.printed_number().empty();
+  return {.exporter = (is_recorded || has_leavers) && is_unconnected(certificate.exporter()),
+          .importer = (!is_recorded || has_leavers) && is_unconnected(certificate.importer())};
 }
 
 std::string signing_party(const EventKind& event, const v1::CertificateRecord& certificate, UnconnectedSides sides) {
@@ -219,6 +220,7 @@ bool lacks_export_note(const StateReader& state, TimeMs ledger_time, const v1::C
 
 std::vector<DueStep> next_steps(const v1::CertificateRecord& certificate, UnconnectedSides sides, bool has_corrections,
                                 bool lacks_note) {
+  if (sides.exporter && facts::is_in_phase(certificate, {facts::kUnshipped})) return {};
   if (lacks_note) return {{event_kind_named("export.note"), certificate.exporter(), std::string(kAddExportNoteDuty)}};
   if (certificate.overdue_entry() && certificate.state() == v1::CERTIFICATE_STATE_ISSUED)
     return {{event_kind_named("correct.certificate"), certificate.exporter(), std::string(kShipByCorrectionDuty)}};

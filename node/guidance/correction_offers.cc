@@ -48,7 +48,8 @@ Proposer side_as_proposer(const ledger::Context& rules, const v1::CertificateRec
 Proposer undoer_of(const ledger::Context& rules, const v1::CertificateRecord& certificate,
                    const ledger::CertificateStep& step) {
   const Proposer author = side_as_proposer(rules, certificate, ledger::is_exporters_step(rules, certificate, step));
-  return ledger::is_member(rules, author.party) ? author : side_as_proposer(rules, certificate, !author.is_exporting);
+  return ledger::is_connected_member(rules, author.party) ? author
+                                                          : side_as_proposer(rules, certificate, !author.is_exporting);
 }
 
 /// Completes and dry-runs an event. Returns its correction, or the refusal with the JSON name of its field.

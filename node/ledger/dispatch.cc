@@ -13,6 +13,7 @@
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/lookups/key_proofs.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/membership/paper_return.h"
 #include "node/ledger/motions/proposals.h"
 #include "node/ledger/motions/record_ids.h"
 #include "node/ledger/subjects.h"
@@ -86,6 +87,7 @@ Result<void> check_signer(const Context& context, const EventKind& event) {
 
 Result<void> apply_event(Context& context, const EventContent& event) {
   context.delegate_acts_as_root = false;
+  TRY(check_suspension(context, event));
   TRY_ASSIGN(const std::optional<Decision> decision, find_decision(context, event));
   // Any participant may submit an event that a motion authorizes, so the checks of the signer do not apply to it. Its
   // keys were proven when the motion was opened.

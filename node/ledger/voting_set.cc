@@ -4,6 +4,8 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/clock/ledger_clock.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/assert.h"
 
@@ -39,6 +41,24 @@ std::vector<Candidate> candidates(const StateReader& state) {
     all.push_back({{entry.participant(), *key}, entry.node_address()});
   }
   return all;
+}
+
+bool has_left_ledger(const StateReader& state, const std::string& participant, TimeMs block_time) {
+  const Transaction transaction(state);
+  const auto record = transaction.find<v1::ParticipantRecord>(participant).value_or(v1::ParticipantRecord());
+  const TimeMs now = current_time(transaction, load_network(transaction), block_time);
+  return record.unconnected() || (record.withdrawn_ms() != 0 && record.withdrawn_ms() <= now.value);
+}
+
+std::vector<std::string> seated_leavers(const StateReader& state) {
+  const Transaction transaction(state);
+  const auto network = transaction.find<v1::NetworkRecord>().value_or(v1::NetworkRecord());
+  std::vector<std::string> leavers;
+  for (const v1::Departure& departure : network.departures())
+    if (is_leaver(transaction.find<v1::ParticipantRecord>(departure.participant()).value()) &&
+        voting_set(state).addresses.contains(departure.participant()))
+      leavers.push_back(departure.participant());
+  return leavers;
 }
 
 }  // namespace kimberlite::ledger

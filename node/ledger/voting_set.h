@@ -30,5 +30,9 @@ struct VotingSet {
 VotingSet voting_set(const StateReader& state);
 /// Returns the registered nodes that do not vote yet. Unlike the validator set, this list can change within an epoch.
 std::vector<Candidate> candidates(const StateReader& state);
+/// Returns true if the participant has left the scheme or returned to paper. `block_time` is that of the state.
+bool has_left_ledger(const StateReader& state, const std::string& participant, TimeMs block_time);
+/// Returns the participants that have returned to paper, and whose validator is still in the newest set.
+std::vector<std::string> seated_leavers(const StateReader& state);
 
 }  // namespace kimberlite::ledger

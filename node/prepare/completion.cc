@@ -8,6 +8,7 @@
 #include <memory>
 #include <utility>
 
+#include "kimberlite/v1/motions.pb.h"
 #include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/state.pb.h"
 #include "kimberlite/v1/stock.pb.h"
@@ -23,6 +24,7 @@
 #include "node/prepare/corrections/defaults.h"
 #include "node/prepare/empty_field.h"
 #include "node/prepare/mixed_production.h"
+#include "node/prepare/motion_deadline.h"
 #include "node/prepare/stock/write_offs.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
@@ -268,6 +270,14 @@ Completed with_resolved_names(const StateReader& state, const StateLister* liste
   return completed;
 }
 
+void fill_in_deadline(const StateReader& state, TimeMs ledger_time, const std::string& opener, v1::MotionOpen motion,
+                      Completed& completed) {
+  v1::Event proposal;
+  if (!proposal.ParseFromString(motion.event())) return;
+  motion.set_closes_ms(default_motion_deadline(state, proposal, motion.meeting(), opener, ledger_time).value);
+  replace_event(completed, make_event(motion));
+}
+
 }  // namespace
 
 bool is_day_of_step(const FieldDescriptor& field) {
@@ -295,6 +305,9 @@ Completed complete(const StateReader& state, TimeMs ledger_time, const Office& o
     fill_in_origins(state, *with_origins.mutable_certificate_issue());
     replace_event(completed, std::move(with_origins));
   }
+
+  if (v1::MotionOpen motion; completed.event.other().UnpackTo(&motion) && motion.closes_ms() == 0)
+    fill_in_deadline(state, ledger_time, office.party, motion, completed);
 
   const auto content = open_event(completed.event);
   if (!content) return completed;

@@ -18,6 +18,7 @@
 #include "node/prepare/rows/references.h"
 #include "node/prepare/seals.h"
 #include "node/prepare/stock/write_offs.h"
+#include "node/prepare/warnings/departure_warnings.h"
 #include "node/prepare/warnings/document_warnings.h"
 #include "node/prepare/warnings/write_off_warnings.h"
 #include "proto/messages/event.h"
@@ -190,6 +191,8 @@ Advice Preparer::advice_from_ledger(const LedgerView& ledger, const Intention& i
   if (is_single(intention.way))
     if (auto similar = similar_write_off_warning(ledger.visible, lookups_, signer, result.event))
       advice.warnings.push_back(*std::move(similar));
+  std::ranges::move(departure_warnings(ledger.visible, lookups_, signer, result.event),
+                    std::back_inserter(advice.warnings));
   if (result.allocation) std::ranges::move(warnings_about(*result.allocation), std::back_inserter(advice.warnings));
   if (auto quota = document_quota_warning(ledger.visible, intention.documents, signer))
     advice.warnings.push_back(*std::move(quota));

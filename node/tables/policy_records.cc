@@ -166,7 +166,8 @@ constexpr TablePolicy kRecordTablePolicies[] = {
     {"observers", kPublic, "key code name kind admitted left decision"},
     {"participants", kPublic,
      "key code name member_states role admitted decision withdrawn left_by successor previous_decision "
-     "root_replacements root_replaced unconnected connected"},
+     "root_replacements root_replaced unconnected connected disconnected"},
+    {"participants_paper_periods", kPublic, "key entry from to"},
     {"participants_past", kPublic, "key entry from to left_by"},
     {"participants_receipt_policies", kPublic, "key entry policy from"},
     {"plans", kMembersAndObservers, "key id participant state cause measure chair_agrees group_agrees"},

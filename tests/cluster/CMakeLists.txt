@@ -61,7 +61,7 @@ function(kimberlite_script_test script)
 endfunction()
 
 foreach(script IN ITEMS
-    alerts connect cutting_centre few_governments founding line_ends localnet peers pilot proven_totals recorded_trade
+    alerts connect cutting_centre few_governments founding leaving line_ends localnet peers pilot proven_totals recorded_trade
     safeguards sample token concerns/agreement keys/card keys/proven_keys keys/theft keys/viewing_keys
     operations/attachment_backups operations/backup operations/backup_options
     operations/generated_client operations/later_peer operations/locked_office

@@ -46,7 +46,7 @@ kimberlite_unit_test(ledger 1 unit_fixtures Boost::headers)
 kimberlite_unit_test(rules_3 1 kimberlite_guidance unit_fixtures Boost::headers)
 # Tests the changes of rules version 4, and the property that a hostile party can take or block nothing of others.
 kimberlite_unit_test(rules_4 1 kimberlite_guidance unit_fixtures Boost::headers)
-kimberlite_unit_test(hostile_actor 1 kimberlite_guidance unit_fixtures Boost::headers)
+kimberlite_unit_test(hostile_actor 1 kimberlite_guidance kimberlite_tables unit_fixtures Boost::headers)
 # Tests that every kind of wrong entry can be repaired with true statements.
 kimberlite_unit_test(repairability 2 unit_stories kimberlite_tables)
 # Tests that the tables, the tasks, the assessment and the browser's verifier agree about those histories.
@@ -62,7 +62,7 @@ kimberlite_unit_test(wording 1 unit_fixtures Boost::headers)
 target_sources(unit_wording PRIVATE rules_5/frozen_verdicts_test.cc)
 kimberlite_break(unit_wording kimberlite_proto proto/base/explanation.cc "std::string(words)" "std::string(words, 0, 0)")
 kimberlite_unit_test(prepare 1 kimberlite_guidance kimberlite_tables unit_fixtures)
-kimberlite_unit_test(access 1 kimberlite_access test_ledger)
+kimberlite_unit_test(access 1 kimberlite_access unit_fixtures)
 # The tests of the scenario year's tables are all in one process, which writes those tables once.
 kimberlite_unit_test(tables 1 unit_fixtures kimberlite_tables SLOW columns_test.cc connection_pool_test.cc
   corrected_totals_test.cc explorer_queries_test.cc large_amounts_test.cc origins/year_flows_test.cc parcels_test.cc

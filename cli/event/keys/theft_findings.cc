@@ -147,7 +147,7 @@ std::vector<std::string> acts_undone(const TheftFindings& found, const v1::Parti
   if (participant.root_replacements() == 0) return undone;
   // A cancelled withdrawal stays in this list until its time has passed.
   for (const v1::Departure& departure : network.departures())
-    if (departure.participant() == participant.code() && !found.is_leaving)
+    if (departure.participant() == participant.code() && !found.is_leaving && !participant.unconnected())
       undone.push_back("The withdrawal that was due at " + format_time(TimeMs{departure.at_ms()}) + " is cancelled.");
   for (const v1::MeasureRecord& measure : found.self_suspensions)
     if (measure.to_ms() == participant.root_replaced_ms())

@@ -1,7 +1,7 @@
-// Tells participants that use this ledger from those that do not. All functions take rows of the table `participants`.
+// Tells participants that use this ledger from those that do not.
 import {Field} from '../proof/wire';
 
-import {Row} from './ledger';
+import {Ledger, responseRowsMax, Row} from './ledger';
 
 export const isUnconnected = (participant: Partial<Row<'participants'>>|undefined) =>
     Boolean(participant?.['unconnected']);
@@ -10,10 +10,12 @@ export const isUnconnected = (participant: Partial<Row<'participants'>>|undefine
 export const wasUnconnected = (participant: Row<'participants'>|undefined) =>
     isUnconnected(participant) || participant?.['connected'] !== undefined;
 
-/// Returns true if the ledger lacks some of the participant's trade in `year`, or in any year if that is undefined.
-export function hasPartialTotals(participant: Row<'participants'>|undefined, year?: string|number): boolean {
-  if (isUnconnected(participant)) return true;
-  return wasUnconnected(participant) && Number(year ?? 0) <= Number(String(participant?.['connected']).slice(0, 4));
+/// Returns the codes of the participants of whose trade the ledger lacks some in `year`, or in any year if that is
+/// undefined. Throws Refusal.
+export async function withPartialTotals(ledger: Ledger, year?: string|number): Promise<string[]> {
+  const inYear = year ? {'first_partial.to': `${year}Q4`, 'last_partial.from': `${year}Q1`} : {};
+  const spans = await ledger.query('partial_quarters', {...inYear, limit: responseRowsMax});
+  return spans.map(({code}) => String(code));
 }
 
 /// Returns true if a form should suggest the participant for this field of this event.

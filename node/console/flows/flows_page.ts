@@ -53,7 +53,7 @@ class FlowResults {
   /// What the chart divides by: the reader's choice, or else the first dimension without a filter.
   private readonly by: Dimension;
 
-  constructor(private readonly ledger: Ledger, private readonly participants: Row<'participants'>[]) {
+  constructor(private readonly ledger: Ledger, participants: Row<'participants'>[]) {
     this.names = namesByCode(participants);
     this.by = choiceInAddress('by', dimensions) ?? dimensions.find((name) => !this.filters[name]) ?? 'period';
   }
@@ -66,7 +66,7 @@ class FlowResults {
         new Set<ColumnName<'origin_flows'>>([columnOf(this.by), ...filters.origin ? ['origin' as const] : []]);
     // The node calculates one query at a time, so parallel requests would gain nothing.
     const sums = await ledger.query('origin_flows', {...conditions, sums: groupBy(...grouping)});
-    const coverage = coverageNotice(this.participants, filters.period.slice(0, 4) || undefined);
+    const coverage = await coverageNotice(ledger, filters.period.slice(0, 4) || undefined);
     const {rows, height, summary}: FlowTable =
         await ledger.table('origin_flows', {...conditions, order: '-centicarats', limit, offset});
     // Goods of unknown origin may hold the stones of an origin that no shipment declares.

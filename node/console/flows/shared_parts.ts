@@ -1,6 +1,6 @@
 // What the pages /flows and /stones share: their notes on the method, their download, and their refusals.
-import {fetchBytes, Ledger, Refusal, Row, TableName, UrlQuery, withQuery} from '../api/ledger';
-import {hasPartialTotals} from '../api/unconnected';
+import {fetchBytes, Ledger, Refusal, TableName, UrlQuery, withQuery} from '../api/ledger';
+import {withPartialTotals} from '../api/unconnected';
 import {downloadButton} from '../tables/table_view';
 import {addressProblem, UnreadableAddress} from '../ui/address';
 import {Child, h, link} from '../ui/dom';
@@ -9,9 +9,9 @@ import {saveFile} from '../ui/save_file';
 import {alertBox} from '../ui/status';
 import {count, TextKey, translate} from '../words/words';
 
-/// Renders the notice that some trade is missing in `year`, or in any year if that is undefined.
-export function coverageNotice(participants: Row<'participants'>[], year?: string): Child {
-  if (!participants.some((row) => hasPartialTotals(row, year))) return null;
+/// Renders the notice that some trade is missing in `year`, or in any year if that is undefined. Throws Refusal.
+export async function coverageNotice(ledger: Ledger, year?: string): Promise<Child> {
+  if ((await withPartialTotals(ledger, year)).length === 0) return null;
   return alertBox(
       'progress', translate('flows_unconnected'), ' ', link('/participants', translate('nav_participants')));
 }

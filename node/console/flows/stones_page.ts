@@ -86,7 +86,7 @@ class StonesPage {
   private readonly minedIn: string|undefined;
 
   constructor(
-      private readonly ledger: Ledger, private readonly participants: Row<'participants'>[],
+      private readonly ledger: Ledger, participants: Row<'participants'>[],
       private readonly source: StoneSource) {
     const {[source]: id = '', mined_in: minedIn} = this.paging.conditions;
     this.names = namesByCode(participants);
@@ -137,7 +137,7 @@ class StonesPage {
     const sought:
         Query<'holdings'> = {[source === 'zone' ? 'area' : source]: this.id, ...minedIn ? {mined_in: minedIn} : {}};
     const sums = await ledger.query('holdings', {...sought, sums: groupBy(...listColumns, 'allocated')});
-    const coverage = coverageNotice(this.participants);
+    const coverage = await coverageNotice(ledger);
     const closures = await this.closures();
     if (sums.length === 0) return [closures, emptyCard(translate('stones_none')), coverage];
     const order = filter['in_stock'] ? '-left_centicarats' : '-centicarats';

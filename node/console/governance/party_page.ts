@@ -1,7 +1,7 @@
 // The page of a participant or an observer: its membership, measures and yearly figures, and its keys and settings.
 import {isConfidential} from '../api/confidentiality';
 import {Cell, Row, tablePage, unlessForbidden, withQuery} from '../api/ledger';
-import {hasPartialTotals, isUnconnected} from '../api/unconnected';
+import {isUnconnected, wasUnconnected} from '../api/unconnected';
 import {notReported} from '../charts/chart';
 import {subjectPage} from '../frame/search';
 import {csvButton} from '../tables/table_view';
@@ -78,7 +78,7 @@ async function yearsCard(context: Context, participant: Row<'participants'>): Pr
   }
   const [years, flows] = totals;
   const content = [
-    hasPartialTotals(participant) ? alertBox('progress', translate('partial_totals')) : null,
+    wasUnconnected(participant) ? alertBox('progress', translate('partial_totals')) : null,
     years.length === 0 ? emptyState(translate('no_yearly_figures')) :
                          [
                            dataTable(yearColumns(participant, flows.map(({year}) => year)), years),

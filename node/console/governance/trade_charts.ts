@@ -1,7 +1,7 @@
 // The ledger's trade for the selected participant and year: bar charts and a map, with links to the certificates.
 import {isConfidential} from '../api/confidentiality';
 import {Cell, ColumnName, Exact, groupBy, quartersOf, Query, Row, Selected, TableName, tablePage, withQuery} from '../api/ledger';
-import {hasPartialTotals} from '../api/unconnected';
+import {withPartialTotals} from '../api/unconnected';
 import {Bar, bars, largestBars} from '../charts/chart';
 import {Flow, flowMap, mapLines} from '../charts/map';
 import {csvButton} from '../tables/table_view';
@@ -24,19 +24,18 @@ const sumOf = (rows: Row<'flows'>[]) => rows.reduce((sum, row) => sum + caratsOf
 /// The charts of one selection.
 export class TradeCharts {
   /// The participants of whose trade in the selected year the ledger has only a part.
-  private readonly partial: Cell[];
+  private partial: Cell[] = [];
 
   /// `span` is the period of each bar: "year" or "quarter".
   constructor(
       private readonly context: Context, private readonly selection: Selected,
-      private readonly span: 'year'|'quarter') {
-    this.partial = context.participants.filter((row) => hasPartialTotals(row, selection['year'])).map(({code}) => code);
-  }
+      private readonly span: 'year'|'quarter') {}
 
   /// `width` is the available width in pixels.
   async render(width: number): Promise<Child> {
     const {participant} = this.selection;
     const whose = selectionName(this.context, this.selection);
+    this.partial = await withPartialTotals(this.context.ledger, this.selection['year']);
     const [exported, imported, map] =
         await Promise.all([this.flowCard('export'), this.flowCard('import'), this.mapCard(whose, width)]);
     const isPartial = participant ? this.partial.includes(participant) : this.partial.length > 0;

@@ -1,5 +1,4 @@
 // The workflow from a form to a signed event: the user fills in the form, checks the review, and signs.
-import {ParameterDefault} from 'generated/rules';
 
 import {receiptNeedsCause} from '../api/actions';
 import {Ledger} from '../api/ledger';
@@ -109,21 +108,15 @@ export async function propose(
   };
   const about = ['proposed', name, ...Object.values(values)].join(' ');
   const form = eventForm(ledger, schema, kind, {values, hidden: ['motion'], about}, async (filled) => {
-    const [[completed], closes] = await Promise.all([complete(ledger, [filled.read()]), earliestClosingTime(ledger)]);
+    const [completed] = await complete(ledger, [filled.read()]);
     const finish = (motion: Fields) => ({...motion, event: {...completed?.event, motion: motion['id'] ?? ''}});
+    const [draft] = await complete(ledger, [finish({action: 'motion.open', id: 'draft'})]);
+    const closes = draft?.event['closes'] ?? '';
     const presets = {values: {closes}, hidden: ['subject'], finish, documents: {attachments: filled.attachments}};
     await startEvent(
         ledger, openStep(), 'motion.open', {...presets, about, earlierAbout: '', follows: filled.saved}, signed);
   });
   showForm(place, pageHead(actionLabel(kind.name), {lead: translate('motion_follows')}), form);
-}
-
-/// Returns the earliest closing time that is valid for a motion opened within the next hour.
-async function earliestClosingTime(ledger: Ledger): Promise<string> {
-  const hourMs = 3_600_000;
-  const [parameters] = await ledger.query('parameters_now');
-  const days = Number(parameters?.['objection_days'] ?? ParameterDefault.objectionDays);
-  return new Date(Date.parse(ledger.status.ledger_time) + (days * 24 + 1) * hourMs).toISOString();
 }
 
 /// Shows the review of the exact event that an adopted motion authorises. There is no form, because nothing may

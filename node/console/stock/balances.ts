@@ -22,14 +22,16 @@ const mixedOrNot = '+';
 
 type Figure = [label: string, column: ColumnName<typeof table>];
 
-/// Returns the label and the table's column of each figure.
-function figuresOf({ledger}: StockView): Figure[] {
+/// Returns the label and the table's column of each figure. Closed stock appears only if `rows` have some.
+function figuresOf({ledger}: StockView, rows: Row<typeof table>[]): Figure[] {
   const traded: Figure[] = [
     [translate('stock_received'), 'received_centicarats'], [translate('stock_reexported'), 'reexported_centicarats']
   ];
   if (!hasWriteOffs(ledger)) return [...traded, [translate('stock_remaining_most'), 'left_centicarats']];
+  const hasClosed = rows.some((row) => Number(row['closed_centicarats'] ?? 0) > 0);
+  const closed: Figure[] = hasClosed ? [[translate('stock_closed'), 'closed_centicarats']] : [];
   return [
-    ...traded, [translate('stock_written_off'), 'written_off_centicarats'],
+    ...traded, [translate('stock_written_off'), 'written_off_centicarats'], ...closed,
     [translate('stock_remaining'), 'left_centicarats']
   ];
 }
@@ -42,7 +44,7 @@ export function balanceTotals(view: StockView, total: Row<'stock_balances'>): HT
         'div', {}, h('dt', {}, hasDeclared ? translate('stock_received_all') : label),
         h('dd', {}, carats(total[column] ?? 0)));
   };
-  return h('dl', {id: 'stock-totals', class: 'card stats'}, figuresOf(view).map(stat));
+  return h('dl', {id: 'stock-totals', class: 'card stats'}, figuresOf(view, [total]).map(stat));
 }
 
 const ownerOf = ({owner}: Row<'stock_balances'>) => String(owner ?? '');
@@ -107,7 +109,7 @@ function balanceTable(
       total: translate('paper_total'),
       isUnlabelled: true
     },
-    ...figuresOf(view).map(figure),
+    ...figuresOf(view, owners).map(figure),
     {label: translate('concerns'), cell: (row) => isSubtotal(row) ? null : concernsCell(listing, row)}, {
       label: action,
       header: h('span', {class: 'sr'}, action),
@@ -125,7 +127,7 @@ function balanceTable(
 
 async function download(view: StockView, filter: StockFilter): Promise<void> {
   const {rows} = await tableToDownload(view.ledger, table, conditionsOf(view, filter));
-  const figures = figuresOf(view);
+  const figures = figuresOf(view, rows);
   const labels = figures.map(([label]) => translate('stock_in_carats', {label}));
   const line = (row: Row<'stock_balances'>) =>
       [ownerName(view, row), originsOfRow(row, view.names),

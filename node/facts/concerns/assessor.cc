@@ -226,7 +226,9 @@ class Assessor::Search {
     const auto find_measures = [&] {
       if (!is_restricted) return find_shipment_under_measure(rules(), certificate, findings);
       find_restrictions(rules(), certificate, findings);
-      if (lister_ != nullptr) find_unapplied_restrictions(rules(), certificate, findings);
+      if (lister_ == nullptr) return;
+      find_unapplied_restrictions(rules(), certificate, findings);
+      find_in_exporters_absence(rules(), certificate, findings);
     };
     if ((is_restricted || may_admit_barred_shipment(certificate)) &&
         attempt(Facts::kRestrictions, result, find_measures))

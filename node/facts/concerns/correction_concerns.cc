@@ -14,6 +14,7 @@
 #include "node/facts/concerns/assessor.h"
 #include "node/facts/concerns/certificate_steps.h"
 #include "node/facts/concerns/lost_certificates.h"
+#include "node/facts/concerns/record_concerns.h"
 #include "node/facts/corrected_fields.h"
 #include "node/facts/phase.h"
 #include "node/facts/rules_view.h"
@@ -34,10 +35,6 @@ using AppliedCorrections = std::vector<v1::CorrectionRecord>;
 /// The steps that can warn against the goods. One key can undo them, so the receiving officer should ask why.
 constexpr std::array kWarningSteps{v1::STEP_KIND_ACKNOWLEDGEMENT, v1::STEP_KIND_HOLD, v1::STEP_KIND_REFUSAL,
                                    v1::STEP_KIND_SEIZURE, v1::STEP_KIND_LOSS};
-
-ConcernLevel check_until_confirmed(const v1::CertificateRecord& certificate) {
-  return is_in_phase(certificate, {kUnderWay}) || certificate.unchecked() ? ConcernLevel::kCheck : ConcernLevel::kNote;
-}
 
 Finding finding_of_correction(std::string_view code, ConcernLevel level, const v1::CorrectionRecord& correction,
                               boost::json::object values = {}) {

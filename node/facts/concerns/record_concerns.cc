@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <ranges>
+#include <string>
 #include <utility>
 
 #include "node/facts/concerns/certificate_steps.h"
@@ -13,6 +14,7 @@
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/steps.h"
+#include "node/ledger/lookups/leavers.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/decimal.h"
 
@@ -136,6 +138,10 @@ bool precedes_shipment(std::int32_t receipt_day, std::int32_t ship_day) {
   return receipt_day != 0 && ship_day != 0 && std::int64_t{receipt_day} + 1 < ship_day;
 }
 
+ConcernLevel check_until_confirmed(const v1::CertificateRecord& certificate) {
+  return is_in_phase(certificate, {kUnderWay}) || certificate.unchecked() ? kCheck : kNote;
+}
+
 void find_in_record(const v1::CertificateRecord& certificate, TimeMs now, Findings& findings) {
   // A contest outlasts the voiding of the record, so that the importer cannot hide it.
   if (certificate.has_contest())
@@ -150,6 +156,20 @@ void find_in_record(const v1::CertificateRecord& certificate, TimeMs now, Findin
   if (dispute_status(certificate) == "open")
     findings.push_back({make_concern("disputed", kCheck, certificate.importer(), certificate.dispute().at_ms(),
                                      {{"cause", certificate.dispute().cause()}})});
+}
+
+void find_in_exporters_absence(const ledger::Context& context, const v1::CertificateRecord& certificate,
+                               Findings& findings) {
+  const std::string& code = certificate.exporter();
+  const auto add = [&](std::string_view concern, ConcernLevel level, std::int32_t day) {
+    findings.push_back({make_concern(concern, level, "", 0, {{"exporter", code}, {"date", format_date(day)}})});
+  };
+  if (is_in_phase(certificate, {kUnshipped}) && ledger::is_leaver(context, code))
+    add("exporter_on_paper", kCheck,
+        day_of(TimeMs{context.transaction.find<v1::ParticipantRecord>(code).value().disconnected_ms()}));
+  if (certificate.vouched_by() == v1::VOUCHER_IMPORTER_ONLY &&
+      ledger::was_connected_before_leaving(context, code, certificate.issue_day()))
+    add("paper_while_connected", check_until_confirmed(certificate), certificate.issue_day());
 }
 
 void find_in_acknowledgement(const StateReader& state, const v1::CertificateRecord& certificate, Findings& findings) {

@@ -17,6 +17,7 @@
 #include "node/facts/rules_view.h"
 #include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/lookups/registries.h"
@@ -79,7 +80,11 @@ std::vector<std::string> matching_ids(const ledger::Context& context, const std:
 
   const auto issued = filter.only_recorded ? std::nullopt : context.transaction.find<v1::CertificateRecord>(issued_id);
   if (issued && ledger::is_in_use(*issued)) {
-    if (is_own(issued->importer()) || is_own(issued->exporter())) return {issued_id};
+    // The importer goes on with its own record of a certificate that the exporter left unfinished.
+    const bool is_superseded =
+        !own.empty() && issued->received_ms() == 0 &&
+        ledger::precedes_return_to_paper(context, issued->exporter(), TimeMs{issued->issued_ms()});
+    if ((is_own(issued->importer()) && !is_superseded) || is_own(issued->exporter())) return {issued_id};
     in_use.insert(in_use.begin(), issued_id);
   }
   if (!own.empty()) return own;

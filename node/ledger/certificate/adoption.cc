@@ -42,6 +42,7 @@ bool is_adoptable(const Context& context, const v1::CertificateRecord& certifica
   // Without a limit, one office key could turn years of imports, long since sold or polished, into stock.
   const auto importer = context.transaction.find<v1::ParticipantRecord>(certificate.importer());
   return importer && !importer->unconnected() && importer->connected_ms() != 0 &&
+         certificate.received_ms() > importer->disconnected_ms() &&
          day_of(TimeMs{importer->connected_ms()}) - certificate.receipt_day() <=
              context.network.parameters().validity_days();
 }

@@ -6,6 +6,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 #include "proto/base/civil_time.h"
 #include "proto/genesis/parameter_defaults.h"
@@ -23,7 +24,8 @@ bool may_be_of_any_age(const Context& context, v1::Basis basis) {
 
 bool is_before_joining(const Context& context, const std::string& participant, std::int32_t day) {
   return context.has(RulesFeature::kCertificatesFromBeforeJoining) &&
-         day < day_of(joined_ledger_at(context, participant));
+         day < day_of(joined_ledger_at(context, participant)) &&
+         !was_connected_before_leaving(context, participant, day);
 }
 
 std::int32_t late_entry_days(const Context& context, std::int32_t issue_day, v1::Basis basis) {

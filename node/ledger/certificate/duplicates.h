@@ -24,4 +24,12 @@ void update_duplicate_flags(Context& context, const std::string& number);
 /// Fails with DUPLICATE_NUMBER if a certificate was issued with this number, whatever its leading zeros.
 Result<void> require_unissued(const Context& context, const std::string& number);
 
+// A participant that returns to paper can leave a certificate unfinished on the ledger, whose importer must then record
+// the paper. The two are twins, and cover the same goods.
+
+/// Fails with ORIGIN_NOT_PROVEN if a record from paper lacks an origin of its twin.
+Result<void> require_origins_of_twin(const Context& context, const v1::CertificateRecord& record);
+/// Fails with ALREADY_CONFIRMED if the signer's participant has received the certificate's twin.
+Result<void> require_no_receipt_of_twin(const Context& context, const v1::CertificateRecord& certificate);
+
 }  // namespace kimberlite::ledger

@@ -9,6 +9,7 @@
 #include "node/ledger/lookups/amounts.h"
 #include "node/ledger/lookups/confidentiality.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/tolerance.h"
 #include "node/ledger/stock/balances.h"
 #include "node/ledger/values/encrypted_values.h"
@@ -32,7 +33,10 @@ Result<void> require_receivable(const Context& context, const v1::CertificateRec
       certificate.state() == v1::CERTIFICATE_STATE_PENDING_COAPPROVAL)
     return fail(Reason::NOT_SHIPPED, "number",
                 concat({"the certificate is ", state_label(certificate.state()), " and has not been shipped"}),
-                "The exporter must record the shipment first.");
+                is_leaver(context, certificate.exporter())
+                    ? "Its exporter has returned to paper. If the goods have arrived, record the printed certificate "
+                      "(event cert.record), and confirm that record."
+                    : "The exporter must record the shipment first.");
   // The schema also lists the confirmed states, in which the callers allow only a check or a correction.
   if (is_confirmed(certificate))
     return fail(Reason::WRONG_STATE, "number",

@@ -1,10 +1,12 @@
 // The importing trader's acknowledgement of receipt, and its effect under each of the three receipt policies.
 #include "kimberlite/v1/event.pb.h"
+#include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 
 namespace kimberlite::ledger {
@@ -37,6 +39,7 @@ Result<void> retract_acknowledgement(const Context& context, v1::CertificateReco
                   "Give the right figures to the importing office.");
   *certificate.add_earlier_acknowledgements() = certificate.acknowledgement();
   if (!is_confirmed(certificate)) return {};
+  TRY(require_open_receipt(context, certificate));
   clear_receipt(certificate);
   certificate.set_state(certificate.arrived_ms() == 0 ? v1::CERTIFICATE_STATE_SHIPPED : v1::CERTIFICATE_STATE_ARRIVED);
   return {};
@@ -56,7 +59,8 @@ void apply_policy(const Context& context, v1::CertificateRecord& certificate, co
   const bool missing = is_incomplete(context, certificate, figures);
   const bool confirms = policy == v1::RECEIPT_POLICY_IMPORTER_SUFFICES && !excess;
   const bool needs_office = confirms && context.has(RulesFeature::kOriginSets) &&
-                            (certificate.presented_twice() || !require_no_ban(context, certificate));
+                            (certificate.presented_twice() || !require_no_ban(context, certificate) ||
+                             !require_no_receipt_of_twin(context, certificate));
   if (confirms && !needs_office) {
     confirm_with(context, certificate, figures, "");
     certificate.set_unchecked(true);

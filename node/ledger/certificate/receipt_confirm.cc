@@ -6,18 +6,21 @@
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/adoption.h"
 #include "node/ledger/certificate/dates.h"
+#include "node/ledger/certificate/duplicates.h"
 #include "node/ledger/certificate/events.h"
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/trade_restrictions.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/tolerance.h"
 #include "node/ledger/stock/balances.h"
 #include "node/ledger/stored_sentences.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "proto/base/decimal.h"
+#include "proto/base/formats.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -100,6 +103,8 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
     return {};
   }
   TRY(require_unconfirmed(context, certificate));
+  TRY(require_open_receipt(context, certificate));
+  TRY(require_no_receipt_of_twin(context, certificate));
   // The importer's date can be behind the exporter's.
   const std::int32_t earliest_day = certificate.issue_day() - context.network.parameters().issue_date_slack_days();
   TRY(local_day(context, {event.receipt_day(), !event.late_cause().empty(), "receipt_day", true}, earliest_day));
@@ -120,6 +125,8 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   else
     confirm_with(context, certificate, figures, event.body());
   store_certificate(context, certificate, causes);
+  if (certificate.presented_twice() && context.has(RulesFeature::kReturnToPaper))
+    update_duplicate_flags(context, std::string(printed_number_of(certificate.number())));
   return {};
 }
 

@@ -8,6 +8,7 @@
 #include "node/ledger/certificate/steps.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/amounts.h"
+#include "node/ledger/lookups/leavers.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -31,6 +32,7 @@ Result<void> check_further_hold(const v1::CertificateRecord& certificate, const 
 Result<void> apply(Context& context, const v1::ReceiptHold& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_as_importer(context, event.number()));
   if (can_hold_unchecked(certificate)) {
+    TRY(require_open_receipt(context, certificate));
     hold_unchecked(certificate);
   } else {
     if (is_confirmed(certificate))

@@ -13,6 +13,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/correction_queue.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/recordings.h"
 #include "node/ledger/lookups/registries.h"
@@ -84,6 +85,11 @@ Result<v1::CertificateRecord> load_as_importer(const Context& context, std::stri
   }
   if (is_unconnected(context, certificate->importer())) {
     Result<v1::CertificateRecord> on_behalf = load_as_exporter(context, number);
+    if (on_behalf && is_closed_stock(context, *certificate))
+      return fail(Reason::SIGNER_NOT_AUTHORISED, "number",
+                  concat({certificate->importer(), " confirmed this receipt itself before it returned to paper"}),
+                  "If the receipt is wrong or incomplete, propose to undo it" + by_correction("correct.undo") +
+                      ", which a motion must sign. Then record the import confirmation (event receipt.record).");
     if (!on_behalf && on_behalf.error().field == "number" && context.has(RulesFeature::kCorrections))
       on_behalf.error().message.add_remedy(concat({"The certificate is addressed to ", certificate->importer(),
                                                    ". If that is wrong, ", certificate->exporter(), " can change it"}) +

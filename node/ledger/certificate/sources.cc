@@ -13,6 +13,7 @@
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/state_key.h"
 #include "node/ledger/stock/balances.h"
@@ -47,8 +48,18 @@ Result<void> require_drawable(const Context& context, std::string_view holder, s
   return {};
 }
 
+template <typename Record>
+Result<void> require_open_stock(const Context& context, const Record& record, const v1::Source& source) {
+  if (!is_closed_stock(context, record)) return {};
+  return fail(Reason::SOURCE_FROZEN, "number",
+              concat({"the source ", source.number(), " closed when ", context.signer.party(), " returned to paper"}),
+              "Use the stock that you declared when you connected again. If these goods are not part of it, a motion "
+              "can add them (event stock.add).");
+}
+
 Result<OriginSet> draw_lot(Context& context, v1::LotRecord lot, const v1::Source& source, StockUse use) {
   TRY(require_drawable(context, lot.holder(), remaining_centicarats(lot), source));
+  TRY(require_open_stock(context, lot, source));
   add_use(context, source.number(), lot, use, source.weight_centicarats());
   return origins_of(lot);
 }
@@ -81,6 +92,7 @@ Result<OriginSet> draw_import(Context& context, v1::CertificateRecord import, co
                 advice_on_unconfirmed(context, import));
   const std::int64_t balance = remaining_centicarats(import);
   TRY(require_drawable(context, import.importer(), balance, source));
+  TRY(require_open_stock(context, import, source));
   if (import.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY)
     return fail(Reason::SOURCE_NOT_CONFIRMED, "number",
                 concat({"the exporter recorded the receipt of ", source.number(), " before ", import.importer(),

@@ -33,7 +33,7 @@ bool has_recorded_return(const v1::CertificateRecord& certificate) {
 
 /// Loads the certificate for the exporter or, if the exporter is not connected, for the importer on its behalf.
 Result<v1::CertificateRecord> load_returning(const Context& context, const std::string& number) {
-  if (!is_recorded_id(number)) return load_as_exporter(context, number);
+  if (!is_recorded_id(number) && !context.has(RulesFeature::kReturnToPaper)) return load_as_exporter(context, number);
   TRY_ASSIGN(const v1::CertificateRecord certificate, load_certificate(context, number));
   return is_unconnected(context, certificate.exporter()) ? load_as_importer(context, number)
                                                          : load_as_exporter(context, number);

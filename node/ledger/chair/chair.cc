@@ -42,7 +42,8 @@ Result<void> apply(Context& context, const v1::ChairSelectVice& event) {
   if (context.has(RulesFeature::kViceChairSelectionNeedsMotion) || !event.motion().empty())
     TRY(use_adopted_motion(context, event));
   // The office of Vice-Chair can become vacant during the year, as it did in 2025. It is then filled at once.
-  if (record.vice_chair().empty())
+  if (record.vice_chair().empty() ||
+      (context.has(RulesFeature::kReturnToPaper) && !is_connected_member(context, record.vice_chair())))
     record.set_vice_chair(event.code());
   else
     record.set_next_vice_chair(event.code());

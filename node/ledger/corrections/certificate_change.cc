@@ -4,6 +4,7 @@
 #include <ranges>
 #include <utility>
 
+#include "node/ledger/certificate/adoption.h"
 #include "node/ledger/certificate/barred_shipment.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/deliveries.h"
@@ -20,6 +21,7 @@
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/closed_areas.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/mined_part.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/recording/events.h"
@@ -36,15 +38,18 @@
 namespace kimberlite::ledger {
 namespace {
 
-bool has_same_receipt(const v1::CertificateRecord& a, const v1::CertificateRecord& b) {
+bool has_same_figures(const v1::CertificateRecord& a, const v1::CertificateRecord& b) {
   return a.received_centicarats() == b.received_centicarats() && a.received_value_cents() == b.received_value_cents() &&
          a.received_parcels() == b.received_parcels() && a.receipt_day() == b.receipt_day() &&
-         a.receipt_vouched_by() == b.receipt_vouched_by() &&
          std::ranges::equal(a.deliveries(), b.deliveries(),
                             [](const v1::Delivery& x, const v1::Delivery& y) {
                               return serialize_canonical(x) == serialize_canonical(y);
                             }) &&
          std::ranges::equal(a.received_values(), b.received_values(), is_same_value);
+}
+
+bool has_same_receipt(const v1::CertificateRecord& a, const v1::CertificateRecord& b) {
+  return has_same_figures(a, b) && a.receipt_vouched_by() == b.receipt_vouched_by();
 }
 
 /// An undone shipment has no date, which is not a new one.
@@ -352,9 +357,14 @@ void CertificateChange::settle_recording() {
 }
 
 void CertificateChange::need_importer() {
-  if (side_ != Side::kExporter || is_unconnected(context_, before_.importer())) return;
+  if (side_ != Side::kExporter) return;
+  const bool is_on_paper = is_unconnected(context_, before_.importer());
+  // A motion signs for a leaver only where its own steps relied on the details. The later steps are the exporter's
+  // word.
+  if (is_on_paper && !(is_amended_ && is_leaver(context_, before_.importer()))) return;
   const auto is_importers = [&](const CertificateStep& step) {
-    return !is_exporters_step(context_, before_, step) || step.entry.on_behalf_of() == before_.importer();
+    return !is_exporters_step(context_, before_, step) ||
+           (!is_on_paper && step.entry.on_behalf_of() == before_.importer());
   };
   if (std::ranges::none_of(steps_of(before_), is_importers)) return;
   v1::CertificateRecord with_old_trader = after_;
@@ -362,6 +372,13 @@ void CertificateChange::need_importer() {
   const bool changes_only_trader = after_.exporter_trader() != before_.exporter_trader() && new_notes_.empty() &&
                                    serialize_canonical(with_old_trader) == serialize_canonical(before_);
   if (!changes_only_trader) change_.needed.push_back({v1::SIGNER_ROLE_IMPORTER, {actor(Side::kImporter)}});
+}
+
+void CertificateChange::need_recorder_of_receipt() {
+  // The importer of a record can meet its exporter's word here only after a time on paper.
+  const bool is_exporters_word = before_.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY || is_adopted(before_);
+  if (is_recorded() && side_ == Side::kImporter && is_exporters_word && !has_same_figures(before_, after_))
+    need({v1::SIGNER_ROLE_EXPORTER, {actor(Side::kExporter)}});
 }
 
 void CertificateChange::need_expert() {
@@ -461,8 +478,10 @@ Result<void> CertificateChange::finish() {
   const bool grows = adds_trade || takes_from_notes;
   const bool widens = grows || !removed.empty() || after_.zone() != before_.zone();
   change_.record.set_widens(widens);
+  if (is_recorded() && (revives() || !removed.empty())) TRY(require_origins_of_twin(context_, after_));
 
   need_importer();
+  need_recorder_of_receipt();
   if (widens) need_expert();
   TRY(guard_production_dates(widens));
   guard_imported_part(removed);

@@ -112,6 +112,7 @@ class CertificateChange {
   void update_noted_measures();
   void settle_recording();
   void need_importer();
+  void need_recorder_of_receipt();
   void need_expert();
   /// Adds the signature of one of `experts`, unless the same experts are asked already.
   void need_one_of(const google::protobuf::RepeatedPtrField<std::string>& experts);

@@ -6,6 +6,7 @@
 
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/membership/signing_key.h"
 
@@ -47,7 +48,8 @@ std::optional<v1::KeyRecord> valid_key_of(const Context& context, const v1::Corr
   const auto key = PublicKey::from_bytes(signature.public_key());
   if (!key) return std::nullopt;
   auto record = key_in_force(context.transaction, *key, signature.party(), context.now, context.rules_version);
-  return record ? std::optional(*std::move(record)) : std::nullopt;
+  if (!record || precedes_return_to_paper(context, signature.party(), TimeMs{signature.at_ms()})) return std::nullopt;
+  return *std::move(record);
 }
 
 v1::CorrectionState correction_state(const Context& context, const v1::CorrectionRecord& correction) {

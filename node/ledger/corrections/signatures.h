@@ -12,7 +12,8 @@
 
 namespace kimberlite::ledger {
 
-/// Returns the key that gave a signature, or nullopt for a motion and for a key that is no longer valid.
+/// Returns the key that gave a signature, or nullopt for a motion and for a key that is no longer valid. A return
+/// to paper ends all signatures of that participant.
 std::optional<v1::KeyRecord> valid_key_of(const Context& context, const v1::CorrectionSignature& signature);
 /// Returns the state of a correction at the ledger's time. Unlike the stored state, it is LAPSED once the correction's
 /// time is over or its proposer's key has ended.

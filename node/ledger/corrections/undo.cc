@@ -13,6 +13,7 @@
 #include "node/ledger/certificate/technical.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/corrections/certificate_change.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/recording/events.h"
 #include "node/ledger/recording/printed_certificates.h"
@@ -110,6 +111,8 @@ Result<void> CertificateChange::require_latest(v1::StepKind kind, const std::vec
 
 Result<void> CertificateChange::remove_receipt() {
   TRY(require_unused_receipt(after_));
+  // A new receipt would bring the goods back into stock, although they may have left on paper or been declared again.
+  if (is_closed_stock(context_, after_)) need({v1::SIGNER_ROLE_IMPORTER, {}, true});
   // A trader's receipt and its supplements can be older than the office's step that they are removed with.
   std::vector<int> supplements;
   for (const Supplement& supplement : standing_supplements(after_)) supplements.push_back(supplement.line);
@@ -190,10 +193,11 @@ Result<void> CertificateChange::undo(v1::StepKind kind) {
   const std::string entry = concat({"the ", step_label(kind)});
   // A trader that restates its acknowledgement does not make the step young again.
   const std::int64_t entered_ms = (step.lines.empty() ? step.entry : after_.history(step.lines.front())).at_ms();
-  if (is_member(context_, actor(side))) {
+  if (is_connected_member(context_, actor(side))) {
     TRY(correct_as(side, entered_ms, entry));
   } else {
-    // A side that has left cannot propose anything, so the other side does, and a motion signs for it.
+    // A side that has left the scheme or the ledger cannot propose anything, so the other side does, and a motion signs
+    // for it.
     TRY(correct_as(side == Side::kExporter ? Side::kImporter : Side::kExporter, entered_ms, entry));
     side_ = side;
     change_.needed.push_back(

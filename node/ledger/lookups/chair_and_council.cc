@@ -17,9 +17,9 @@ bool signed_by_security_council(const Context& context) {
 std::string acting_chair(const Context& context) {
   const auto record = context.transaction.find<v1::ChairRecord>();
   if (!record) return "";
-  if (!context.has(RulesFeature::kViceChairPresidesAfterChairLeaves) || is_member(context, record->chair()))
+  if (!context.has(RulesFeature::kViceChairPresidesAfterChairLeaves) || is_connected_member(context, record->chair()))
     return record->chair();
-  return is_member(context, record->vice_chair()) ? record->vice_chair() : "";
+  return is_connected_member(context, record->vice_chair()) ? record->vice_chair() : "";
 }
 
 bool signed_by_chair(const Context& context) {

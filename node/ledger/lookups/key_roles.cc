@@ -92,4 +92,8 @@ Result<void> refuse_signer(const v1::KeyRecord& key, std::string_view who) {
               concat({"this event must be signed by ", who, ", not by ", describe_signer(key)}));
 }
 
+bool outlasts_return_to_paper(const v1::KeyRecord& key) {
+  return is_root_key(key) || key.kind() == v1::KEY_KIND_SEALED || key.kind() == v1::KEY_KIND_NODE;
+}
+
 }  // namespace kimberlite::ledger

@@ -44,4 +44,7 @@ Result<void> refuse_signer(const v1::KeyRecord& key, std::string_view who);
 /// Describes a key for error messages, such as "the office key of EC (EC-BE-ANTWERP)".
 std::string describe_signer(const v1::KeyRecord& key);
 
+/// Returns true for the kinds of key that a participant can still use for a few events after it has returned to paper.
+bool outlasts_return_to_paper(const v1::KeyRecord& key);
+
 }  // namespace kimberlite::ledger

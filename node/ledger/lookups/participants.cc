@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <limits>
 #include <optional>
+#include <utility>
 
 #include "kimberlite/v1/roll.pb.h"
 #include "node/ledger/concat.h"
@@ -14,19 +15,23 @@ namespace kimberlite::ledger {
 
 namespace {
 
-bool was_member(const std::optional<v1::ParticipantRecord>& participant, TimeMs time) {
-  if (!participant) return false;
-  if (participant->admitted_ms() <= time.value)
-    return participant->withdrawn_ms() == 0 || time.value < participant->withdrawn_ms();
-  return std::ranges::any_of(participant->past(), [time](const v1::RollPeriod& period) {
+bool was_member(const v1::ParticipantRecord& participant, TimeMs time) {
+  if (participant.admitted_ms() <= time.value)
+    return participant.withdrawn_ms() == 0 || time.value < participant.withdrawn_ms();
+  return std::ranges::any_of(participant.past(), [time](const v1::RollPeriod& period) {
     return period.from_ms() <= time.value && time.value < period.to_ms();
   });
+}
+
+bool is_connected_member_at(const v1::ParticipantRecord& participant, TimeMs now) {
+  return was_member(participant, now) && !participant.unconnected();
 }
 
 }  // namespace
 
 bool is_member_at(const Transaction& transaction, std::string_view code, TimeMs time) {
-  return was_member(transaction.find<v1::ParticipantRecord>(code), time);
+  const auto participant = transaction.find<v1::ParticipantRecord>(code);
+  return participant && was_member(*participant, time);
 }
 
 bool is_unconnected(const Context& context, std::string_view code) {
@@ -45,15 +50,25 @@ bool is_member(const Context& context, std::string_view code) {
   return is_member_at(context.transaction, code, context.now);
 }
 
+bool is_connected_member(const Context& context, std::string_view code) {
+  const auto participant = context.transaction.find<v1::ParticipantRecord>(code);
+  return participant && is_connected_member_at(*participant, context.now);
+}
+
 // The state has no list of members, so this tries every two-letter code.
-int member_count(const Context& context) {
-  int count = 0;
+std::vector<v1::ParticipantRecord> all_participants(const Context& context) {
+  std::vector<v1::ParticipantRecord> participants;
   for (char first = 'A'; first <= 'Z'; ++first)
-    for (char second = 'A'; second <= 'Z'; ++second) {
-      const auto participant = context.transaction.find<v1::ParticipantRecord>(std::string{first, second});
-      if (was_member(participant, context.now) && !participant->unconnected()) ++count;
-    }
-  return count;
+    for (char second = 'A'; second <= 'Z'; ++second)
+      if (auto participant = context.transaction.find<v1::ParticipantRecord>(std::string{first, second}))
+        participants.push_back(*std::move(participant));
+  return participants;
+}
+
+int member_count(const Context& context) {
+  return static_cast<int>(std::ranges::count_if(all_participants(context), [&](const v1::ParticipantRecord& one) {
+    return is_connected_member_at(one, context.now);
+  }));
 }
 
 Result<void> require_member(const Context& context) {

@@ -4,6 +4,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/context.h"
@@ -16,11 +17,15 @@ bool is_member_at(const Transaction& transaction, std::string_view code, TimeMs 
 /// Returns true if the participant is a member at the ledger's time. A pending withdrawal does not change that.
 bool is_member(const Context& context, std::string_view code);
 
-/// Returns true if `code` is listed as a participant of the scheme that has no key on the ledger.
+/// Returns true if `code` is listed as a participant of the scheme that does not use the ledger.
 bool is_unconnected(const Context& context, std::string_view code);
+/// Returns true if the participant is a member and uses the ledger, so that it can sign, vote and hold an office.
+bool is_connected_member(const Context& context, std::string_view code);
 /// Fails with NOT_CONNECTED in `field` if is_unconnected(). Call it before you give a participant a role or a duty.
 Result<void> require_connected(const Context& context, std::string_view code, std::string_view field);
 
+/// Returns the records of all present and former participants, ordered by code.
+std::vector<v1::ParticipantRecord> all_participants(const Context& context);
 /// Returns the number of connected participants that are members now. Quorums count only those.
 int member_count(const Context& context);
 

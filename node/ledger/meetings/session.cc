@@ -77,8 +77,8 @@ Result<int> supports_in_meeting(const Context& context, const std::string& id, T
   if (const TimeMs end{session_end_ms(context, meeting)}; closes > end)
     return fail(Reason::BAD_DATES, "closes_ms",
                 concat({"the motion must close by the end of the meeting ", id, ", at ", format_time(end)}));
-  const auto present =
-      std::ranges::count_if(meeting.signed_in(), [&](const std::string& party) { return is_member(context, party); });
+  const auto present = std::ranges::count_if(
+      meeting.signed_in(), [&](const std::string& party) { return is_connected_member(context, party); });
   const int members = member_count(context);
   if (present * 2 <= members)
     return fail(Reason::WRONG_STATE, "meeting",

@@ -13,6 +13,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/active_measures.h"
 #include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/registries.h"
@@ -48,7 +49,7 @@ Result<void> check_root_key(const Context& context, const v1::ParticipantAdmit& 
   if (!returns && known) return fail(Reason::KEY_EXISTS, "root_key", "this key is already registered");
   if (returns && !(own && known->revoked_ms() == 0))
     return fail(Reason::UNKNOWN_KEY, "root_key",
-                concat({event.code(), " is a former participant, and this is not its current root key"}),
+                concat({event.code(), " has used this ledger before, and this is not its current root key"}),
                 "Admit it with the root key that it already has on the ledger.");
   return {};
 }
@@ -85,21 +86,6 @@ Result<void> assign_territories(Context& context, const v1::ParticipantAdmit& ev
   return {};
 }
 
-/// Returns the origins that the admission declares for one lot.
-OriginSet declared_origins(const v1::ParticipantAdmit& event, const v1::OpeningStock& stock) {
-  OriginSet origins;
-  if (!stock.origin().empty()) origins.known.insert(stock.origin());
-  for (const v1::LotOrigin& entry : event.stock_origins()) {
-    if (entry.lot() != stock.lot()) continue;
-    if (entry.origin().empty())
-      origins.has_unknown = true;
-    else
-      origins.known.insert(entry.origin());
-  }
-  if (origins.empty()) origins.has_unknown = true;
-  return origins;
-}
-
 /// Records each item of the new participant's existing stock as an opening lot, from which it can re-export. The
 /// genesis document does the same for the founders.
 Result<void> put_stock(Context& context, const v1::ParticipantAdmit& event) {
@@ -114,6 +100,12 @@ Result<void> put_stock(Context& context, const v1::ParticipantAdmit& event) {
     lot.set_origin(stock.origin());
     if (context.has(RulesFeature::kOriginSets)) set_origins(lot, declared_origins(event, stock));
     lot.set_weight_centicarats(stock.weight_centicarats());
+    // Without a time of entry, the lot would belong to the stock that has closed.
+    if (is_closed_stock(context, lot)) {
+      lot.set_added_ms(context.now.value);
+      lot.set_motion(event.motion());
+      lot.set_cause(event.decision());
+    }
     if (const Result<void> stored = store_new_lot(context, lot); !stored)
       return fail(stored.error().reason, "stock", stored.error().message);
   }
@@ -128,6 +120,8 @@ void store_admission(Context& context, const v1::ParticipantAdmit& event, std::o
     record.set_root_replaced_ms(before->root_replaced_ms());
     record.set_connected_ms(before->unconnected() ? context.now.value : before->connected_ms());
     continue_membership(record, *before);
+    if (before->disconnected_ms() != 0) keep_ledger_history(record, *before);
+    if (is_leaver(*before)) record.mutable_paper_periods()->rbegin()->set_to_ms(context.now.value);
   }
   if (event.receipt_policy() != v1::RECEIPT_POLICY_UNSPECIFIED) {
     v1::DatedReceiptPolicy& policy = *record.add_receipt_policies();
@@ -147,6 +141,22 @@ void clear_recovery_keys(Context& context, v1::KeyRecord& root) {
   root.clear_later_digest();
   root.clear_later_from_ms();
   context.transaction.store(signing_key_key(root.public_key()), root);
+}
+
+Result<void> put_recovery_key(Context& context, const v1::ParticipantAdmit& event, bool is_leavers) {
+  auto root = context.transaction.load<v1::KeyRecord>(signing_key_key(event.root_key())).value();
+  // A thief of a leaver's root key must not be able to lock out its recovery key.
+  if (is_leavers) return keep_or_change_recovery_key(context, root, event.next_root_digest());
+  if (context.has(RulesFeature::kRecoveryKeysPerParty)) clear_recovery_keys(context, root);
+  return set_recovery_key(context, root, event.next_root_digest());
+}
+
+/// An admission registers keys, so the other participants could otherwise sign in a leaver's name.
+Result<void> require_leavers_signature(const Context& context, const v1::ParticipantAdmit& event) {
+  if (context.decision->is_dry_run || context.signer.public_key() == event.root_key()) return {};
+  return fail(Reason::SIGNER_NOT_AUTHORISED, "root_key",
+              concat({event.code(), " has returned to paper, and only its own root key can connect it again"}),
+              concat({"Ask ", event.code(), " to carry the motion out."}));
 }
 
 /// `connects` is true if the event connects a member, which no measure prevents.
@@ -169,6 +179,20 @@ Result<void> check_candidate(const Context& context, const v1::ParticipantAdmit&
 }
 
 }  // namespace
+
+OriginSet declared_origins(const v1::ParticipantAdmit& event, const v1::OpeningStock& stock) {
+  OriginSet origins;
+  if (!stock.origin().empty()) origins.known.insert(stock.origin());
+  for (const v1::LotOrigin& entry : event.stock_origins()) {
+    if (entry.lot() != stock.lot()) continue;
+    if (entry.origin().empty())
+      origins.has_unknown = true;
+    else
+      origins.known.insert(entry.origin());
+  }
+  if (origins.empty()) origins.has_unknown = true;
+  return origins;
+}
 
 v1::ParticipantRecord admitted_participant(const Context& context, const v1::ParticipantAdmit& event) {
   v1::ParticipantRecord record;
@@ -193,6 +217,14 @@ void continue_membership(v1::ParticipantRecord& record, const v1::ParticipantRec
   period.set_left_by(before.left_by());
 }
 
+void keep_ledger_history(v1::ParticipantRecord& record, const v1::ParticipantRecord& before) {
+  *record.mutable_receipt_policies() = before.receipt_policies();
+  record.set_root_replacements(before.root_replacements());
+  record.set_root_replaced_ms(before.root_replaced_ms());
+  record.set_disconnected_ms(before.disconnected_ms());
+  *record.mutable_paper_periods() = before.paper_periods();
+}
+
 v1::ValidatorEntry node_of(const v1::ParticipantAdmit& event) {
   v1::ValidatorEntry entry;
   entry.set_participant(event.code());
@@ -209,8 +241,10 @@ Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
     return fail(Reason::PARTICIPANT_EXISTS, "code", concat({event.code(), " is already the code of an observer"}),
                 "Choose another code.");
   auto before = context.transaction.find<v1::ParticipantRecord>(event.code());
-  const bool has_root_key = before && !before->unconnected();
+  const bool admits_leaver = before && is_leaver(*before);
+  const bool has_root_key = admits_leaver || (before && !before->unconnected());
   TRY(check_root_key(context, event, has_root_key));
+  if (admits_leaver) TRY(require_leavers_signature(context, event));
   TRY(check_other_keys(context, event));
   TRY(assign_territories(context, event));
   TRY(put_stock(context, event));
@@ -220,9 +254,7 @@ Result<void> apply(Context& context, const v1::ParticipantAdmit& event) {
     register_key(context, event.root_key(), v1::KEY_KIND_ROOT, event.code(), "");
   }
   if (!event.next_root_digest().empty()) {
-    auto root = context.transaction.load<v1::KeyRecord>(signing_key_key(event.root_key()));
-    if (context.has(RulesFeature::kRecoveryKeysPerParty)) clear_recovery_keys(context, *root);
-    Result<void> stored = set_recovery_key(context, *root, event.next_root_digest());
+    const Result<void> stored = put_recovery_key(context, event, admits_leaver);
     if (!stored) return fail(stored.error().reason, "next_root_digest", stored.error().message);
   }
   if (!connects) end_removal(context, event.code(), event.decision());

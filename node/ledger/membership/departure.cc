@@ -34,14 +34,7 @@ Result<void> schedule_withdrawal(Context& context, const std::string& cause, Tim
   record.set_withdrawn_ms(at.value);
   record.set_left_by(v1::ROLL_EXIT_WITHDRAWAL);
   context.transaction.store(key_of<v1::ParticipantRecord>(code), record);
-
-  v1::NetworkRecord network = load_network(context.transaction);
-  auto& departures = *network.mutable_departures();
-  const auto cancelled = std::ranges::find(departures, code, &v1::Departure::participant);
-  v1::Departure& departure = cancelled == departures.end() ? *departures.Add() : *cancelled;
-  departure.set_participant(code);
-  departure.set_at_ms(at.value);
-  context.transaction.store(key_of<v1::NetworkRecord>(), network);
+  list_departure(context, code, at);
   return {};
 }
 

@@ -171,6 +171,11 @@ Result<void> set_recovery_key(Context& context, v1::KeyRecord key, const std::st
   return store_with_recovery_key(context, key, next_digest);
 }
 
+Result<void> keep_or_change_recovery_key(Context& context, const v1::KeyRecord& key, const std::string& digest) {
+  if (digest == next_digest(key, context.now) || digest == key.later_digest()) return {};
+  return schedule_recovery_key_change(context, key, digest);
+}
+
 Result<void> apply(Context& context, const v1::KeySeal& event) {
   if (!is_top_level_key(context.signer))
     return fail(

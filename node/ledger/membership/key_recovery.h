@@ -30,6 +30,8 @@ std::optional<v1::KeyRecord> find_recovery_key(const Transaction& transaction, c
 /// Stores `key` with `next_digest` as the digest of its recovery key. Fails with EXISTS_ALREADY if that recovery key is
 /// already in use.
 Result<void> set_recovery_key(Context& context, v1::KeyRecord key, const std::string& next_digest);
+/// Like set_recovery_key(), but the change waits for `key_delay_days`. Does nothing if `key` already has this digest.
+Result<void> keep_or_change_recovery_key(Context& context, const v1::KeyRecord& key, const std::string& digest);
 
 /// Handles `key.seal`, which sets the signer's recovery key. It takes effect after `key_delay_days`. Fails with
 /// SIGNER_NOT_AUTHORISED (not a top-level key, or one that is being replaced), NOT_A_PARTICIPANT (an applicant) or

@@ -6,6 +6,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/membership/key_recovery.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
@@ -54,6 +55,9 @@ Result<v1::KeyRecord> key_in_force(const Transaction& transaction, const PublicK
     return fail(Reason::WRONG_PARTY, "participant",
                 concat({"the key belongs to ", record->party(), ", but was used to sign as ", party}),
                 "Sign with a key that belongs to the party that you act for, or correct the participant's code.");
+  if (has_feature(rules_version, RulesFeature::kReturnToPaper) && !outlasts_return_to_paper(*record))
+    if (const auto participant = transaction.find<v1::ParticipantRecord>(party); participant && is_leaver(*participant))
+      return std::unexpected(suspension_error(*participant));
   return *std::move(record);
 }
 

@@ -16,7 +16,8 @@ namespace kimberlite::ledger {
 
 /// Returns the key's record if the key may sign for `party` at `now`: it is not revoked, needs no approval,
 /// and its validity period [from, to) includes `now`. Only the ledger's time counts, never a time that the signer
-/// claims. Fails with UNKNOWN_KEY, KEY_REVOKED, KEY_NOT_YET_VALID, KEY_EXPIRED or WRONG_PARTY, in that order.
+/// claims. Fails with UNKNOWN_KEY, KEY_REVOKED, KEY_NOT_YET_VALID, KEY_EXPIRED, WRONG_PARTY or
+/// NOT_CONNECTED (the key is suspended, because its participant has returned to paper), in that order.
 Result<v1::KeyRecord> key_in_force(const Transaction& transaction, const PublicKey& key, std::string_view party,
                                    TimeMs now, std::uint32_t rules_version);
 

@@ -1,4 +1,4 @@
-// The event handler that lists participants of the scheme that have no key on the ledger.
+// The event handler that lists participants of the scheme that do not use the ledger.
 #include <algorithm>
 #include <cstdint>
 #include <optional>
@@ -7,9 +7,11 @@
 #include "kimberlite/v1/state.pb.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/membership/admission.h"
+#include "node/ledger/membership/paper_return.h"
 #include "node/ledger/membership/participant_events.h"
 #include "node/ledger/membership/registry_updates.h"
 #include "node/ledger/membership/removal.h"
@@ -48,7 +50,9 @@ Result<void> list_participant(Context& context, const v1::UnconnectedParticipant
     // One participant that has connected since the motion was opened must not block the listing of the others.
     if (context.carries_out_protected_motion()) return {};
     return fail(Reason::ALREADY_CONNECTED, "code", concat({code, " already has a key on this ledger"}),
-                "Remove it from the list.");
+                context.has(RulesFeature::kReturnToPaper)
+                    ? "Remove it from the list. If it has returned to paper, list it alone in a motion of its own."
+                    : "Remove it from the list. From rules version 6, a motion can return it to paper.");
   }
   TRY(check_listed(context, listed));
   TRY(claim_territory(context, code, code));
@@ -63,13 +67,14 @@ Result<void> list_participant(Context& context, const v1::UnconnectedParticipant
   record.set_decision(decision);
   record.set_unconnected(true);
   if (before) continue_membership(record, *before);
+  if (before && is_leaver(*before)) keep_ledger_history(record, *before);
   if (!is_member(context, code)) end_removal(context, code, decision);
   context.transaction.store(key_of<v1::ParticipantRecord>(code), record);
   assign_prefix(context, listed_prefix(listed), code,
                 listed.digits() == 0 ? std::nullopt : std::optional(listed.digits()));
 
   // An applicant's key would otherwise sign as a member.
-  end_application_key(context, code, "");
+  if (!is_leaver(record)) end_application_key(context, code, "");
   if (auto application = context.transaction.find<v1::ApplicationRecord>(code);
       application && application->admitted_ms() == 0) {
     application->set_admitted_ms(context.now.value);
@@ -83,6 +88,7 @@ Result<void> list_participant(Context& context, const v1::UnconnectedParticipant
 Result<void> apply(Context& context, const v1::ParticipantAddUnconnected& event) {
   TRY(require_chair(context));
   TRY(use_adopted_motion(context, event));
+  if (leaver_named_in(context, event)) return return_to_paper(context, event);
   for (int index = 0; index < event.participants_size(); ++index) {
     const Result<void> listed = list_participant(context, event.participants(index), event.decision());
     if (listed) continue;

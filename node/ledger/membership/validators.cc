@@ -6,8 +6,11 @@
 #include <vector>
 
 #include "kimberlite/v1/state.pb.h"
+#include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
+#include "node/ledger/membership/candidates.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/assert.h"
 #include "proto/base/civil_time.h"
@@ -50,8 +53,8 @@ Result<v1::ValidatorsRecord> begin_change(const Context& context) {
 }
 
 Result<void> finish_change(Context& context, const v1::ValidatorsRecord& set) {
-  const int least = context.network.development() ? 1 : kValidatorsMin;
-  if (set.validators_size() < least)
+  const std::size_t least = fewest_validators(context);
+  if (std::cmp_less(set.validators_size(), least))
     return fail(Reason::TOO_FEW_VALIDATORS, "",
                 "the network must keep at least " + std::to_string(least) + " validators");
   if (set.validators_size() > kValidatorsMax)
@@ -70,6 +73,10 @@ void revoke_key(Context& context, const std::string& node_key) {
 }
 
 }  // namespace
+
+std::size_t fewest_validators(const Context& context) {
+  return context.network.development() ? 1 : kValidatorsMin;
+}
 
 bool has_validator(const Context& context, const std::string& participant) {
   v1::ValidatorsRecord set = load_set(context);
@@ -148,6 +155,8 @@ Result<void> remove_validator(Context& context, const std::string& participant) 
   set.mutable_validators()->erase(entry);
   TRY(finish_change(context, set));
   revoke_key(context, node_key);
+  // A leaver can replace its node only while it has a seat.
+  if (is_leaver(context, participant)) revoke_candidate(context, participant);
   return {};
 }
 
@@ -155,12 +164,29 @@ bool remove_departed(Context& context) {
   const v1::ValidatorsRecord set = load_set(context);
   // A client's dry run can pair a state with the epoch of another block.
   if (set.epoch() != context.epoch.value && set.epoch() != context.epoch.value + 1) return false;
+  const bool waits_for_seats = context.has(RulesFeature::kDeparturesWaitForSeat);
+  bool has_removed_all = true;
   for (const v1::ValidatorEntry& entry : set.validators()) {
-    if (is_member(context, entry.participant())) continue;
-    if (const Result<void> removed = remove_validator(context, entry.participant()); !removed)
-      return removed.error().reason != Reason::TOO_MANY_CHANGES;
+    if (is_connected_member(context, entry.participant())) continue;
+    const Result<void> removed = remove_validator(context, entry.participant());
+    if (removed) continue;
+    if (!waits_for_seats) return removed.error().reason != Reason::TOO_MANY_CHANGES;
+    list_departure(context, entry.participant(), context.now);
+    has_removed_all = false;
   }
-  return true;
+  return has_removed_all;
+}
+
+void list_departure(Context& context, const std::string& participant, TimeMs at) {
+  v1::NetworkRecord network = load_network(context.transaction);
+  auto& departures = *network.mutable_departures();
+  const auto listed = std::ranges::find(departures, participant, &v1::Departure::participant);
+  // Every envelope tries again to remove a validator that must wait, and should not rewrite the record for that.
+  if (listed != departures.end() && at == context.now && listed->at_ms() <= at.value) return;
+  v1::Departure& departure = listed == departures.end() ? *departures.Add() : *listed;
+  departure.set_participant(participant);
+  departure.set_at_ms(at.value);
+  context.transaction.store(key_of<v1::NetworkRecord>(), network);
 }
 
 }  // namespace kimberlite::ledger

@@ -21,6 +21,9 @@ inline constexpr int kValidatorsMin = 4;
 /// The most validators that a network can have. The vote journal and the peer queues are sized for this number.
 inline constexpr int kValidatorsMax = 128;
 
+/// Returns the fewest validators that this network must keep.
+std::size_t fewest_validators(const Context& context);
+
 /// Adds a validator, or replaces the participant's current one and revokes its key. An empty address keeps the previous
 /// address, and fails with MISSING_FIELD if there is none.
 Result<void> put_validator(Context& context, const v1::ValidatorEntry& entry);
@@ -31,10 +34,12 @@ Result<void> set_validator_address(Context& context, const std::string& particip
 
 /// Removes the participant's validator from the set and revokes its key. REQUIRES: the participant has a validator.
 Result<void> remove_validator(Context& context, const std::string& participant);
-/// Removes the validators of former members, until the limit on changes per epoch or the minimum size of the set is
-/// reached. The remaining ones are removed at a later change of the set. Returns false if a later epoch could remove
-/// more of them.
+/// Removes the validators of former members and of leavers, until the limit on changes per epoch or the minimum size of
+/// the set is reached. With kDeparturesWaitForSeat, lists the remaining ones for complete_departures(). Returns false
+/// if a later epoch should try again.
 bool remove_departed(Context& context);
+/// Lists the participant, so that complete_departures() removes its node from `at` on.
+void list_departure(Context& context, const std::string& participant, TimeMs at);
 
 /// Records that the participant changed its node. Fails with TOO_MANY_CHANGES if its last change was less than
 /// `node_change_rest_hours` ago, so that one participant cannot force constant epoch changes, each of which lengthens

@@ -10,6 +10,7 @@
 #include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/chair_and_council.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/meetings/session.h"
 #include "node/ledger/motions/proposals.h"
@@ -60,9 +61,14 @@ void add_code(Codes& codes, const std::string& code) {
   std::ranges::sort(codes);
 }
 
-int supports_needed(const Context& context) {
+/// `takes_one_off_ledger` is true if the motion returns a participant to paper. That one may have gone silent.
+int supports_needed(const Context& context, bool takes_one_off_ledger = false) {
   const v1::Parameters& parameters = context.network.parameters();
-  return parameters.has_written_quorum() ? parameters.written_quorum() : member_count(context) / 2 + 1;
+  if (!context.has(RulesFeature::kReturnToPaper))
+    return parameters.has_written_quorum() ? parameters.written_quorum() : member_count(context) / 2 + 1;
+  const int members = member_count(context);
+  const int within_reach = std::max(takes_one_off_ledger ? members - 1 : members, 1);
+  return std::min(parameters.has_written_quorum() ? parameters.written_quorum() : members / 2 + 1, within_reach);
 }
 
 /// Returns the number of supporters that the motion needs. Motions that were opened under old rules versions do not
@@ -103,8 +109,7 @@ bool has_conflict_of_interest(const Context& context, const v1::MotionRecord& mo
 
 /// Checks that a motion which all participants decide stays open neither too briefly nor too long.
 Result<void> check_duration(const Context& context, const v1::MotionOpen& event) {
-  const v1::Parameters& parameters = context.network.parameters();
-  const std::int64_t days = parameters.has_objection_days() ? parameters.objection_days() : kObjectionDaysDefault;
+  const std::int64_t days = shortest_motion_days(context, proposed_event(event));
   const std::int64_t open_ms = event.closes_ms() - context.now.value;
   if (open_ms < days * kDayMs)
     return fail(Reason::PERIOD_TOO_SHORT, "closes_ms",
@@ -122,6 +127,11 @@ Result<void> check_duration(const Context& context, const v1::MotionOpen& event)
       concat({"Set its deadline to ", format_time(TimeMs{context.now.value + days_max * kDayMs}), " or earlier."}));
 }
 
+bool takes_member_off_ledger(const Context& context, const v1::MotionOpen& event) {
+  const std::optional<std::string> leaver = leaver_named_in(context, proposed_event(event));
+  return leaver && is_member(context, *leaver);
+}
+
 /// Checks the motion's deadline, and stores the deciding meeting (if any) and the number of supporters needed.
 Result<void> set_terms(const Context& context, const v1::MotionOpen& event, v1::MotionRecord& motion) {
   const TimeMs closes{event.closes_ms()};
@@ -135,7 +145,8 @@ Result<void> set_terms(const Context& context, const v1::MotionOpen& event, v1::
   }
   TRY(check_duration(context, event));
   if (!event.meeting().empty()) TRY(require_deadline_in_meeting(context, event.meeting(), closes));
-  if (context.has(RulesFeature::kSupportsFixedAtOpening)) motion.set_supports_needed(supports_needed(context));
+  if (context.has(RulesFeature::kSupportsFixedAtOpening))
+    motion.set_supports_needed(supports_needed(context, takes_member_off_ledger(context, event)));
   return {};
 }
 
@@ -173,6 +184,14 @@ std::string party_concerned(const Context& context, const std::string& subject) 
     return about;
   const auto measure = context.transaction.find<v1::MeasureRecord>(about);
   return measure ? measure->target() : "";
+}
+
+std::int64_t shortest_motion_days(const Context& context, const v1::Event& proposal) {
+  const v1::Parameters& parameters = context.network.parameters();
+  const std::int64_t days = parameters.has_objection_days() ? parameters.objection_days() : kObjectionDaysDefault;
+  const std::optional<std::string> leaver = leaver_named_in(context, proposal);
+  if (!leaver || *leaver == context.signer.party()) return days;
+  return days + (parameters.has_key_delay_days() ? parameters.key_delay_days() : kKeyDelayDaysDefault);
 }
 
 TimeMs motion_valid_until(const v1::MotionRecord& motion) {

@@ -3,9 +3,11 @@
 // state.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
+#include "kimberlite/v1/event.pb.h"
 #include "kimberlite/v1/motions.pb.h"
 #include "node/ledger/context.h"
 #include "proto/base/error.h"
@@ -24,6 +26,10 @@ Result<void> mark_motion_used(Context& context, v1::MotionRecord& motion);
 TimeMs motion_valid_until(const v1::MotionRecord& motion);
 /// Returns that time for a motion that is closed as adopted now, or nullopt if it has no such power that lapses.
 std::optional<TimeMs> valid_until_if_adopted(const Context& context, const v1::MotionRecord& motion);
+
+/// Returns for how many days a motion of the signer must stay open, unless a meeting decides it. A participant that
+/// others return to paper also gets the time to replace a lost root key, so that it can object.
+std::int64_t shortest_motion_days(const Context& context, const v1::Event& proposal);
 
 /// Returns the party that a motion with this subject is about, or "" if there is none.
 std::string party_concerned(const Context& context, const std::string& subject);

@@ -8,6 +8,7 @@
 #include "node/ledger/concat.h"
 #include "node/ledger/dispatch.h"
 #include "node/ledger/lookups/key_proofs.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/motions/motions.h"
 #include "node/ledger/state_key.h"
@@ -92,7 +93,8 @@ Result<std::optional<Decision>> find_decision(Context& context, const EventConte
   if (id.empty()) return std::nullopt;
   const auto proposal = context.transaction.find<v1::ProposalRecord>(id);
   if (!proposal) return std::nullopt;
-  TRY(require_representative(context));
+  // A leaver that was removed from the scheme is no member, but only it can carry out its readmission.
+  if (!is_own_readmission(context, event)) TRY(require_representative(context));
   if (serialize_canonical(make_event(*event.message)) != proposal->event())
     return fail(Reason::NO_ADOPTED_MOTION, "motion", concat({"the motion ", id, " authorizes a different event"}),
                 "Submit exactly the event that the motion contains, or open a new motion.");

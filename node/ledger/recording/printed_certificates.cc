@@ -41,7 +41,8 @@ Error with_advice_for_copy(Error error) {
   // These errors already say how to proceed with the certificate as it is.
   if (error.reason == Reason::HS_SUM_MISMATCH || error.reason == Reason::MALFORMED_NUMBER ||
       (error.reason == Reason::VALIDITY_TOO_LONG && !error.message.has_own_remedy()) ||
-      error.reason == Reason::UNKNOWN_TRADER || !error.message.remedy().field().empty() ||
+      error.reason == Reason::UNKNOWN_TRADER || error.reason == Reason::ORIGIN_NOT_PROVEN ||
+      !error.message.remedy().field().empty() ||
       (error.reason == Reason::HS_NOT_ROUGH && error.message.has_own_remedy()))
     return error;
   if (!error.message.has_own_remedy()) error.message.add_remedy("Check your typing.");
@@ -177,6 +178,7 @@ Result<void> check_printed_fields(const Context& context, const v1::CertificateR
   };
   if (const Result<void> own = has_prefix(context); !own && !on_issue_day(has_prefix)) return own;
   TRY(on_issue_day([&](const Context& then) { return require_may_trade(then, record); }));
+  TRY(require_origins_of_twin(context, record));
   return require_registered_trader(context, record.importer(), record.importer_trader(), "importer_trader");
 }
 

@@ -8,6 +8,7 @@
 
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/confidentiality.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/participants.h"
 #include "proto/base/civil_time.h"
 #include "proto/confidential/commitment.h"
@@ -25,7 +26,9 @@ struct Viewer {
 Viewer viewer_for(const Context& context, const std::string& side) {
   // The signer has not merged into another participant, which saves a read.
   Viewer viewer{side == context.signer.party() ? side : acting_participant(context, side), std::nullopt};
-  viewer.key = context.transaction.find<v1::ViewingKeyRecord>(viewer.participant);
+  // A leaver keeps its key for when it connects again.
+  if (!is_leaver(context, viewer.participant))
+    viewer.key = context.transaction.find<v1::ViewingKeyRecord>(viewer.participant);
   return viewer;
 }
 

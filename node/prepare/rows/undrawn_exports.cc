@@ -76,7 +76,7 @@ void UndrawnExports::mark(const StateReader& state, const std::string& party, co
   const ledger::OriginSet goods = record ? ledger::origins_of(*record) : ledger::origins_of(issue);
   std::vector<std::string> names;
   for (const v1::LotRecord& lot : lots_) {
-    if (lot.holder() != party || lot.added_ms() != 0) continue;
+    if (lot.holder() != party || !is_opening_lot(ledger::Transaction(state), lot)) continue;
     if (may_share_origin(lot, goods)) names.push_back(lot.lot());
   }
   if (is_complete_ && names.empty()) return;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/origin_set.h"
 #include "node/ledger/state_key.h"
 #include "proto/base/civil_time.h"
@@ -11,6 +12,12 @@ namespace kimberlite::prepare {
 bool may_share_origin(const v1::LotRecord& lot, const ledger::OriginSet& goods) {
   const ledger::OriginSet declared = ledger::origins_of(lot);
   return goods.has_unknown || declared.has_unknown || goods.without(declared) != goods;
+}
+
+bool is_opening_lot(const ledger::Transaction& records, const v1::LotRecord& lot) {
+  const auto holder = records.find<v1::ParticipantRecord>(lot.holder()).value_or(v1::ParticipantRecord());
+  return lot.added_ms() == (holder.disconnected_ms() == 0 ? 0 : holder.connected_ms()) &&
+         !ledger::is_closed_stock(holder, lot);
 }
 
 std::int32_t opening_day(const ledger::Context& context, const std::string& participant) {
@@ -39,7 +46,7 @@ std::optional<std::vector<std::string>> DeclaredLots::that_may_hold(const ledger
   const ledger::OriginSet goods = ledger::origins_of(certificate);
   // A lot that is used up counts too, because the same carats could then be re-exported a second time.
   for (const v1::LotRecord& lot : lots_) {
-    if (lot.holder() != certificate.importer()) continue;
+    if (lot.holder() != certificate.importer() || ledger::is_closed_stock(context, lot)) continue;
     if (may_share_origin(lot, goods)) names.push_back(lot.lot());
   }
   return names;

@@ -20,6 +20,8 @@ namespace kimberlite::prepare {
 /// A ledger with more declared lots than this is treated as if they could not be listed.
 inline constexpr std::size_t kDeclaredLotsMax = 100'000;
 
+/// Returns true if the lot's holder declared it when it last joined the ledger.
+bool is_opening_lot(const ledger::Transaction& records, const v1::LotRecord& lot);
 /// Returns the day on which the participant's opening stock entered the ledger, or 0 if the state does not show it.
 std::int32_t opening_day(const ledger::Context& context, const std::string& participant);
 

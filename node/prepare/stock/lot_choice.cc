@@ -12,6 +12,7 @@
 #include "node/facts/rules_view.h"
 #include "node/ledger/corrections/draws.h"
 #include "node/ledger/lookups/active_measures.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/mined_part.h"
 #include "node/ledger/lookups/participants.h"
 #include "node/ledger/rules_version/rules_version.h"
@@ -224,12 +225,13 @@ class LotChoice {
       return assessed;
     };
     const ledger::Transaction records(state_);
-    if (!candidate.day)
-      return records.find<v1::LotRecord>(candidate.id).transform([&](const v1::LotRecord& lot) {
-        return with_stop(facts::stock_lot(lot), assessor_.of(lot));
-      });
+    if (!candidate.day) {
+      const auto lot = records.find<v1::LotRecord>(candidate.id);
+      if (!lot || ledger::is_closed_stock(rules_.context(), *lot)) return std::nullopt;
+      return with_stop(facts::stock_lot(*lot), assessor_.of(*lot));
+    }
     auto import = records.find<v1::CertificateRecord>(candidate.id);
-    if (!import) return std::nullopt;
+    if (!import || ledger::is_closed_stock(rules_.context(), *import)) return std::nullopt;
     // A later re-export may descend from the corrected one, which the rules would refuse.
     if (demand_.corrected && demand_.corrected->drawn_centicarats() > 0 && !import->sources().empty() &&
         import->issued_ms() >= demand_.corrected->issued_ms())

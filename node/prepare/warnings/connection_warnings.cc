@@ -90,7 +90,8 @@ void warn_of_opening_stock(const EventCheck& check, DeclaredLots& lots) {
 bool may_be_opening_stock(const ledger::Context& context, const std::string& source, bool is_allocated,
                           DeclaredLots& lots) {
   if (!is_holder_code(source)) return false;
-  if (const auto lot = context.transaction.find<v1::LotRecord>(source)) return lot->added_ms() == 0;
+  if (const auto lot = context.transaction.find<v1::LotRecord>(source))
+    return is_opening_lot(context.transaction, *lot);
   // A confirmed import can have taken the place of its carats in an opening lot.
   const auto received = is_allocated ? context.transaction.find<v1::CertificateRecord>(source) : std::nullopt;
   if (!received) return false;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "node/ledger/rules_version/rules_version.h"
+#include "node/ledger/voting_set.h"
 #include "node/net/hello.h"
 #include "node/runtime/core/clock_skew.h"
 #include "node/runtime/core/core.h"
@@ -171,6 +172,9 @@ CoreStatus Core::status() const {
   if (auto margin = margin_warning(membership_.validators(), out.offline);
       !margin.empty() && !is_halted() && NodeClock::now() - started_at_ > std::chrono::milliseconds(kConnectingMs))
     out.warnings.push_back(std::move(margin));
+  for (const std::string& leaver : ledger::seated_leavers(execution_.final_state()))
+    out.warnings.push_back(leaver + " has returned to paper, but its validator stays and receives every block until " +
+                           "another one has joined. See manual/operations/leave.md.");
   out.why = is_halted() ? conflicts_.halt_reason() : stall_reason(reach, membership_.validators(), out.replica);
   out.progressing = out.why.empty();
   // A new key waits for the other validators, so its operator needs to know which of them are missing, and why.

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
+#include <utility>
 
 #include "kimberlite/v1/consensus.pb.h"
 #include "kimberlite/v1/peer.pb.h"
@@ -17,6 +19,7 @@ bool EpochManager::advance() {
   const storage::Snapshot& state = parts_.execution.final_state();
   if (parts_.execution.final_voters().epoch == current_epoch()) {
     if (membership.set_candidates(ledger::candidates(state))) register_peers();
+    note_departed_peers();
     return false;
   }
   membership.begin_epoch(ledger::voting_set(state));
@@ -55,6 +58,7 @@ void EpochManager::configure_peers(std::map<std::string, std::string> addresses,
 void EpochManager::register_peers() {
   const auto indices = parts_.connections.network().set_peers(parts_.membership.peers());
   parts_.membership.set_indices(indices);
+  note_departed_peers();
   const auto lost = std::ranges::count_if(indices, [](const auto& index) { return !index; });
   if (lost == 0) return;
   log_event(
@@ -62,6 +66,16 @@ void EpochManager::register_peers() {
       {{"peers", static_cast<std::uint64_t>(lost)},
        {"why",
         "the node has reached its limit of distinct peer keys, and cannot connect to new peers. Restart the node."}});
+}
+
+// An epoch can last for years, and a government that has left must not receive its blocks meanwhile.
+void EpochManager::note_departed_peers() {
+  const storage::Snapshot& state = parts_.execution.final_state();
+  std::set<std::size_t> departed;
+  for (const std::size_t peer : parts_.membership.unseated_peers())
+    if (ledger::has_left_ledger(state, parts_.membership.name_of(peer), state.tip().block_time_ms))
+      departed.insert(peer);
+  parts_.connections.set_departed(std::move(departed), current_epoch());
 }
 
 // Announces the new epoch after a short delay, and only to peers that have sent no message in it by then. Most peers

@@ -39,7 +39,7 @@ class EpochManager {
   struct Parts {
     const Execution& execution;
     Membership& membership;  ///< the current validators and peers; no other class modifies them
-    const PeerConnections& connections;
+    PeerConnections& connections;
     Checkpoints& checkpoints;
     Metrics& metrics;
     boost::asio::io_context& context;
@@ -98,6 +98,7 @@ class EpochManager {
   };
 
   void register_peers();
+  void note_departed_peers();
   void schedule_announcement();
   void buffer_for_next_epoch(std::size_t peer, std::shared_ptr<const net::Frame> frame);
   void replay_buffered_frames();

@@ -157,6 +157,15 @@ std::optional<consensus::ValidatorIndex> Membership::validator_of(std::size_t pe
   return found == validator_by_peer_.end() ? std::nullopt : std::optional(found->second);
 }
 
+std::vector<std::size_t> Membership::unseated_peers() const {
+  std::vector<std::size_t> unseated;
+  for (const auto& [peer, participant] : names_)
+    if (std::ranges::count(previous_validators_.all(), participant, &Validator::participant) > 0 &&
+        !set_.addresses.contains(participant))
+      unseated.push_back(peer);
+  return unseated;
+}
+
 std::string Membership::name_of(std::size_t peer) const {
   const auto found = names_.find(peer);
   return found == names_.end() ? "?" : found->second;

@@ -67,6 +67,8 @@ class Membership {
   [[nodiscard]] std::optional<std::size_t> peer_of(consensus::ValidatorIndex validator) const;
   /// Returns a peer's validator index, or nullopt if the peer is not a validator in this epoch.
   [[nodiscard]] std::optional<consensus::ValidatorIndex> validator_of(std::size_t peer) const;
+  /// Returns the peers that were validators in the previous epoch, and whose participants have no validator now.
+  [[nodiscard]] std::vector<std::size_t> unseated_peers() const;
   /// Returns the participant that runs a peer, or "?" if it is no longer a peer.
   [[nodiscard]] std::string name_of(std::size_t peer) const;
 

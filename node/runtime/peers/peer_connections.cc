@@ -1,5 +1,7 @@
 #include "node/runtime/peers/peer_connections.h"
 
+#include <utility>
+
 #include "kimberlite/v1/peer.pb.h"
 
 namespace kimberlite::runtime {
@@ -14,13 +16,24 @@ std::shared_ptr<const std::string> frame_of(const v1::PeerMessage& message) {
   return std::make_shared<const std::string>(message.SerializeAsString());
 }
 
+void PeerConnections::set_departed(std::set<std::size_t> peers, Epoch current) {
+  departed_ = std::move(peers);
+  epoch_ = current;
+}
+
+bool PeerConnections::may_receive(std::size_t peer, const v1::PeerMessage& message) const {
+  return !has_departed(peer) || message.has_cosigned_checkpoint() ||
+         (message.has_certificate() && message.certificate().epoch() < epoch_.value);
+}
+
 void PeerConnections::send(std::size_t peer, net::Priority priority, const v1::PeerMessage& message) const {
-  network().send(peer, priority, frame_of(message));
+  if (may_receive(peer, message)) network().send(peer, priority, frame_of(message));
 }
 
 void PeerConnections::send_to_all(net::Priority priority, const v1::PeerMessage& message) const {
   const auto bytes = frame_of(message);
-  for (const std::size_t peer : connected_) network().send(peer, priority, bytes);
+  for (const std::size_t peer : connected_)
+    if (may_receive(peer, message)) network().send(peer, priority, bytes);
 }
 
 void PeerConnections::send_envelopes(std::size_t peer, const std::vector<EnvelopePtr>& envelopes) const {

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "kimberlite/v1/peer.pb.h"
+#include "node/ledger/voting_set.h"
+#include "node/runtime/peers/codec.h"
 #include "node/runtime/peers/range_response.h"
 #include "node/runtime/sync/fetch_pacer.h"
 #include "node/runtime/sync/range_fetch.h"
@@ -34,6 +36,15 @@ std::shared_ptr<const std::string> frame_or_null(std::string response) {
   return response.empty() ? nullptr : std::make_shared<const std::string>(std::move(response));
 }
 
+// Returns the block that closed the epoch before the newest one, which is the last that a departed peer may have.
+std::optional<BlockHeader> last_block_of_previous_epoch(const storage::Snapshot& state) {
+  const auto link = state.epoch_link(Epoch{ledger::voting_set(state).epoch.value - 1});
+  const auto height = link ? state.height_of(finalization_of_link(*link).block) : std::nullopt;
+  const auto record = height ? state.record_leaf(*height) : std::nullopt;
+  const auto header = record ? decode_block_leaf(*record) : std::unexpected(Error{});
+  return header ? std::optional(*header) : std::nullopt;
+}
+
 }  // namespace
 
 std::optional<v1::BlockBody> final_block_in(const storage::Snapshot& state, const Digest& block) {
@@ -54,6 +65,13 @@ std::optional<v1::BlockBody> final_block_in(const storage::Snapshot& state, cons
 }
 
 void PeerRequestHandler::handle(std::size_t peer, const BlockRequestFrame& request) {
+  if (parts_.connections.has_departed(peer)) {
+    const storage::Snapshot& final_state = parts_.execution.final_state();
+    const auto last = last_block_of_previous_epoch(final_state);
+    if (const auto height = final_state.height_of(request.digest); last && height && *height <= last->height)
+      enqueue_store_read(peer, [request](const auto& state) { return final_block_response(state, request.digest); });
+    return;
+  }
   const auto block = parts_.execution.find(request.digest);
   if (!block) {
     const auto height = parts_.bodies.height_of(request.digest);
@@ -78,6 +96,10 @@ void PeerRequestHandler::handle(std::size_t peer, const LogRangeRequestFrame& re
 // log. Hold such a request until the log is long enough. Dropping it would cost the peer a full timeout and make it
 // avoid this node.
 void PeerRequestHandler::handle(std::size_t peer, const PendingRangeRequest& pending) {
+  if (parts_.connections.has_departed(peer))
+    if (const auto last = last_block_of_previous_epoch(parts_.execution.final_state());
+        !last || pending.request.target > last->log_size())
+      return;
   if (pending.request.target > parts_.execution.final_state().tip().log_size) {
     auto& early = early_ranges_[peer];
     if (early.size() == kSegmentsPerPeerMax) early.pop_front();
@@ -99,10 +121,12 @@ void PeerRequestHandler::on_log_extended() {
 }
 
 void PeerRequestHandler::handle(std::size_t peer, const SnapshotRequestFrame& /*request*/) {
+  if (parts_.connections.has_departed(peer)) return;
   enqueue_store_read(peer, [&snapshots = parts_.snapshots](const auto&) { return frame_or_null(snapshots.offer()); });
 }
 
 void PeerRequestHandler::handle(std::size_t peer, const StateChunkRequestFrame& request) {
+  if (parts_.connections.has_departed(peer)) return;
   enqueue_store_read(peer, [&snapshots = parts_.snapshots, request](const auto&) {
     return frame_or_null(snapshots.chunk(request.height, request.chunk));
   });

@@ -31,8 +31,8 @@ struct FlowRoute {
 };
 /// The number of each route.
 using FlowRoutes = std::map<FlowRoute, std::uint32_t>;
-/// The last quarter in which the ledger has only a part of each participant's trade.
-using PartialQuarters = std::map<std::string, std::string>;
+/// The first and last quarter of each span in which the ledger has only a part of a participant's trade.
+using PartialQuarters = std::multimap<std::string, std::pair<std::string, std::string>>;
 
 /// The flows of a smaller ledger are calculated so quickly that keeping them gains nothing.
 constexpr std::size_t kRecordsOfKeptFlowsMin = 20'000;
@@ -51,8 +51,10 @@ class OriginFlowRows final : public RowSource {
                  const std::vector<bool>& is_shown)
       : all_(std::move(all)) {
     for (const auto& [route, number] : all_->routes) {
-      const auto last = partial.find(route.exporter);
-      const bool is_partial = last != partial.end() && route.quarter <= last->second;
+      const auto [first, last] = partial.equal_range(route.exporter);
+      const bool is_partial = std::any_of(first, last, [&](const auto& span) {
+        return span.second.first <= route.quarter && route.quarter <= span.second.second;
+      });
       for (const custody::OriginFlow& flow : all_->flows.routes[number])
         if (is_shown[flow.origin]) rows_.push_back({&route, &flow, is_partial});
     }
@@ -188,10 +190,10 @@ FlowSummary summarize_flows(const RouteFlows& all, const std::vector<bool>& is_s
 }
 
 Result<PartialQuarters> read_partial_quarters(Database& database) {
-  TRY_ASSIGN(Statement rows, database.prepare("SELECT code, last_quarter FROM partial_coverage"));
+  TRY_ASSIGN(Statement rows, database.prepare("SELECT code, first_partial, last_partial FROM partial_quarters"));
   PartialQuarters quarters;
   auto more = rows.step();
-  for (; more && *more; more = rows.step()) quarters.emplace(rows.text(0), rows.text(1));
+  for (; more && *more; more = rows.step()) quarters.emplace(rows.text(0), std::pair(rows.text(1), rows.text(2)));
   TRY(more);
   return quarters;
 }

@@ -28,8 +28,9 @@ constexpr const char* kAllCertificatesSql = "SELECT number, facts, {label}, good
 // A draw names a lot only if no certificate has the same name.
 constexpr const char* kAllLotsSql = R"(
 SELECT source || iif(source IN (SELECT key FROM certificates), ' lot', ''), 'lot,,,,,,' || participant, {label},
-  printf('%d %d %d 0', reexported_centicarats + written_off_centicarats + left_centicarats, reexported_centicarats,
-         written_off_centicarats)
+  printf('%d %d %d 0',
+         reexported_centicarats + written_off_centicarats + left_centicarats + coalesce(closed_centicarats, 0),
+         reexported_centicarats, written_off_centicarats)
 FROM opening_stock)";
 
 constexpr const char* kAllNotesSql = R"(

@@ -109,7 +109,8 @@ SELECT 'A13' AS indicator, number AS subject, export_quarter AS period,
 FROM certificates
 WHERE arrived IS NOT NULL AND shipped IS NOT NULL AND CAST(julianday(arrived) - julianday(shipped) AS INTEGER) >= 20
   AND printed_number IS NULL
-  AND NOT EXISTS (SELECT 1 FROM partial_coverage WHERE code = importer AND (unconnected OR connected > shipped));
+  AND NOT EXISTS (SELECT 1 FROM partial_coverage WHERE code = importer AND (unconnected OR connected > shipped)
+                    AND (disconnected IS NULL OR arrived > disconnected));
 
 -- A14: weights that are multiples of 1, 10 or 100 carats more often than chance explains.
 CREATE VIEW a14 AS

@@ -13,7 +13,7 @@ FROM (
   FROM (SELECT exporter, importer, quarter, declared_centicarats AS declared, received_centicarats AS received FROM odd_arrivals)
 )
 WHERE pct >= 500
-  AND NOT EXISTS (SELECT 1 FROM partial_coverage WHERE code IN (exporter, importer) AND quarter <= last_quarter);
+  AND NOT EXISTS (SELECT 1 FROM partial_quarters WHERE code IN (exporter, importer) AND quarter BETWEEN first_partial AND last_partial);
 
 -- A02: the change in price per carat from export to import, for the goods received in a quarter.
 CREATE VIEW a02 AS

@@ -121,7 +121,7 @@ SELECT source AS record, max(iif(cancelled, undone, iif(is_bound IS NULL, NULL, 
        sum(iif(NOT cancelled AND NOT is_bound, centicarats, 0)) AS banned_elsewhere
 FROM (
   SELECT w.id, source, entered, write_off_date, cancelled, undone, s.weight_centicarats AS centicarats,
-         left_centicarats + reexported_centicarats + written_off_centicarats AS weight,
+         left_centicarats + reexported_centicarats + written_off_centicarats + coalesce(closed_centicarats, 0) AS weight,
          min(undone) OVER lot AS first_undone, max(undone) OVER lot AS last_undone,
          (SELECT max(r.importer IS NULL OR r.importer = l.participant
                        OR w.kind NOT IN ('polished', 'used_in_industry', 'lost_in_processing'))
@@ -137,7 +137,7 @@ GROUP BY source HAVING at IS NOT NULL;
 
 -- A47: the carats of one record that returned to stock, or lost a restricted origin, without a second government's
 -- signature. Exchanging a source can do both to the same carats, so only the larger effect is listed. The subject of a
--- declared lot is its holder.
+-- declared lot is its holder. Restricted stock that closed, and that its holder did not declare again, counts by origin.
 CREATE VIEW a47 AS
 SELECT 'A47' AS indicator, coalesce((SELECT holder FROM lots WHERE key = record), record) AS subject,
        quarter_of(at) AS period,
@@ -156,4 +156,12 @@ FROM (
         WHERE max(returned, lost, banned_elsewhere) > 0 GROUP BY record)
   CROSS JOIN (SELECT 0 AS is_polishing UNION ALL SELECT 1)
 )
-WHERE centicarats >= (SELECT 100 * CAST(minimum AS INTEGER) FROM indicators WHERE indicator = 'A47') OR 2 * centicarats >= weight;
+WHERE centicarats >= (SELECT 100 * CAST(minimum AS INTEGER) FROM indicators WHERE indicator = 'A47') OR 2 * centicarats >= weight
+UNION ALL
+SELECT 'A47', participant, quarter_of(reconnected), 'undeclared_origin_carats',
+       printf('%.2f', (closed_centicarats - declared_centicarats) / 100.0),
+       printf('%s: %.2f carats closed, %.2f declared on reconnecting', origin, closed_centicarats / 100.0,
+              declared_centicarats / 100.0), origin
+FROM closed_stock s
+WHERE closed_centicarats > declared_centicarats
+  AND EXISTS (SELECT 1 FROM restricted_origins r WHERE r.origin = s.origin AND reconnected >= since AND closed <= until);

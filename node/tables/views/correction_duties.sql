@@ -9,7 +9,9 @@ CREATE VIEW recent_proposals AS
 SELECT *, iif(state = 'pending' AND julianday(ends) <= julianday(clock), 'lapsed', state) AS status
 FROM (
   SELECT k.key, about, state, participant, proposed, rejected_by, rejection, clock,
-         min(until, coalesce(ended, until), coalesce(revoked, until), coalesce("to", until)) AS ends
+         min(until, coalesce(ended, until), coalesce(revoked, until), coalesce("to", until),
+             coalesce((SELECT disconnected FROM participants p
+                       WHERE p.key = participant AND julianday(disconnected) >= julianday(proposed)), until)) AS ends
   FROM tables CROSS JOIN corrections k INDEXED BY corrections_by_deadline
   CROSS JOIN corrections_signatures s ON s.key = k.key AND s.entry = 0 CROSS JOIN keys ON keys.key = s.public_key
   WHERE until >= (SELECT * FROM correction_notice_start) AND state <> 'applied'
@@ -18,11 +20,15 @@ FROM (
 -- The remarks are the roles in which the party must sign. If only a motion can give a signature, the proposer must open
 -- it.
 CREATE VIEW duty_sign_correction(participant, duty_id, about, due, partner, record, remarks) AS
+WITH missing AS NOT MATERIALIZED (
+  SELECT key, role, iif(party IN (SELECT code FROM partial_coverage WHERE unconnected), NULL, party) AS party
+  FROM corrections_missing
+)
 SELECT coalesce(party, participant), iif(party IS NULL, 'correction_needs_motion', 'correction_to_sign'), p.key,
        substr(ends, 1, 10), participant, 'correction', group_concat(replace(role, '_', ' '), ' and ')
-FROM recent_proposals p CROSS JOIN corrections_missing m USING (key)
+FROM recent_proposals p CROSS JOIN missing m USING (key)
 WHERE status = 'pending' AND (party IS NOT NULL OR NOT EXISTS (
-  SELECT 1 FROM corrections_missing o WHERE o.key = m.key AND o.role = m.role AND o.party IS NOT NULL))
+  SELECT 1 FROM missing o WHERE o.key = m.key AND o.role = m.role AND o.party IS NOT NULL))
 GROUP BY p.key, party;
 
 -- The notice ends early if the participant proposes another correction of the record.
@@ -121,6 +127,7 @@ FROM (
     JOIN first_days USING (participant)
     JOIN statistics s ON s.key BETWEEN f.participant || '-' || first_quarter AND f.participant || '-~'
     WHERE s.version > 0 AND s.period LIKE '%Q%'
+      AND NOT EXISTS (SELECT 1 FROM partial_quarters WHERE code = f.participant AND s.period BETWEEN first_partial AND last_partial)
   ) r
   LIMIT -1  -- keeps SQLite from evaluating `differences` once for each mention
 )

@@ -129,7 +129,8 @@ WITH RECURSIVE backdated AS (
   JOIN bounds ON CAST(substr(quarter, 6) AS INTEGER) BETWEEN first AND last
   WHERE NOT (SELECT is_confidential FROM value_privacy)
     AND (SELECT clock FROM tables) >= date(year || '-01-01', '+' || (3 * last + 3) || ' months')
-    AND NOT EXISTS (SELECT 1 FROM partial_coverage WHERE code = participant AND year || 'Q' || first <= last_quarter)
+    AND NOT EXISTS (SELECT 1 FROM partial_quarters
+                    WHERE code = participant AND year || 'Q' || first <= last_partial AND year || 'Q' || last >= first_partial)
   GROUP BY participant, flow, year, first, last, partner
 ), privacy(is_public) AS (
   SELECT EXISTS (SELECT 1 FROM network WHERE log_readers = 'public')
@@ -143,7 +144,7 @@ WITH RECURSIVE backdated AS (
   GROUP BY participant, flow, year, first
 ), spans AS (
   SELECT shortest.* FROM shortest, privacy
-  WHERE first = 1 OR is_public OR (participant, year || 'Q' || (first - 1)) IN (SELECT code, last_quarter FROM partial_coverage)
+  WHERE first = 1 OR is_public OR (participant, year || 'Q' || (first - 1)) IN (SELECT code, last_partial FROM partial_quarters)
   UNION
   SELECT n.* FROM spans s JOIN shortest n USING (participant, flow, year) WHERE n.first = s.last + 1
 )

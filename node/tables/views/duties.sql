@@ -70,9 +70,12 @@ FROM motions, tables, presidency
 JOIN connected_participants p ON supports_needed IS NOT NULL OR p.key = coalesce(presides, p.key)
 WHERE state = 'open' AND closes <= clock;
 
--- Every participant may send the event that an adopted motion allows, but only the motion's author is reminded.
+-- Every participant may send the event that an adopted motion allows, but only the motion's author is reminded. If that
+-- one has returned to paper, the Chair is.
 CREATE VIEW duty_carry_out_decision(participant, duty_id, about, due, partner, record, remarks) AS
-SELECT d.opened_by, 'decision_to_carry_out', id, substr(lapses, 1, 10), NULL, 'motion', d.subject
+SELECT iif(d.opened_by IN (SELECT code FROM partial_coverage WHERE unconnected),
+           coalesce((SELECT presides FROM presidency), d.opened_by), d.opened_by),
+       'decision_to_carry_out', id, substr(lapses, 1, 10), NULL, 'motion', d.subject
 FROM decisions_to_carry_out d JOIN usable_decisions USING (id);
 
 -- Participants and observers may sign in to a meeting until its session ends. With the feature `meeting_notice`, that

@@ -16,12 +16,31 @@ WHERE (r.correction_cause IS NULL) = (h.correction IS NULL)
       (SELECT count(*) FROM certificates o CROSS JOIN certificates_history f ON f.key = o.key AND f.entry = 0
        WHERE o.printed_number = e.number AND f.envelope_id = h.envelope_id AND f.correction IS h.correction AND o.key > c.key);
 
--- The participants that are not connected, or that connected after they were listed. Up to and including
--- `last_quarter`, the ledger has only the part of their trade that connected participants recorded.
+-- The participants that are not connected, or have been.
 CREATE VIEW partial_coverage AS
-SELECT key AS code, unconnected, connected,
-       iif(unconnected, '9999Q4', quarter_of(connected)) AS last_quarter
-FROM participants WHERE unconnected OR connected IS NOT NULL;
+SELECT key AS code, unconnected, connected, disconnected FROM participants WHERE unconnected OR connected IS NOT NULL;
+
+CREATE INDEX certificates_recorded ON certificates (exporter, issue_date) WHERE printed_number IS NOT NULL AND state <> 'voided';
+CREATE INDEX certificates_with_recorded_receipt ON certificates (importer, import_date) WHERE receipt_vouched_by = 'exporter_only';
+
+-- The spans of quarters for which the ledger has only the part of a participant's trade that others recorded. The span
+-- before its first connection begins with ''. A government can use paper before a motion says so, so a later span
+-- begins with the first paper that is dated after it connected.
+CREATE VIEW partial_quarters AS
+SELECT key AS code, '' AS first_partial, iif(unconnected, '9999Q4', quarter_of(connected)) AS last_partial
+FROM participants WHERE (unconnected OR connected IS NOT NULL) AND key NOT IN (SELECT key FROM participants_paper_periods)
+UNION ALL
+SELECT code, iif("from" IS NULL, '', quarter_of(min(
+         "from",
+         coalesce((SELECT min(issue_date) FROM certificates INDEXED BY certificates_recorded
+                   WHERE exporter = code AND issue_date > since AND printed_number IS NOT NULL AND state <> 'voided'), '9'),
+         coalesce((SELECT min(import_date) FROM certificates INDEXED BY certificates_with_recorded_receipt
+                   WHERE importer = code AND import_date > since AND receipt_vouched_by = 'exporter_only'), '9')))),
+       iif("to" IS NULL, '9999Q4', quarter_of("to"))
+FROM (SELECT key AS code, "from", "to",
+             coalesce((SELECT e."to" FROM participants_paper_periods e WHERE e.key = p.key AND e.entry = p.entry - 1),
+                      (SELECT began FROM network), '') AS since
+      FROM participants_paper_periods p);
 
 -- The certificates with the following columns, which are the same for all rules versions:
 -- - `origins` lists the mining territories, and ends with 'unknown' if some of the goods have no known origin.
@@ -73,7 +92,10 @@ FROM (
               WHEN state IN states_in(under_way) THEN 'to_receive'
               ELSE 'not_received' END
   FROM partial_coverage CROSS JOIN certificates c ON importer = code
-  WHERE unconnected OR julianday(issued) < julianday(connected) OR receipt_vouched_by = 'exporter_only');
+  WHERE receipt_vouched_by = 'exporter_only'
+     OR ((unconnected OR julianday(issued) < julianday(connected))
+         AND (disconnected IS NULL OR state IN states_in(under_way)
+              OR julianday(coalesce(received, issued)) > julianday(disconnected))));
 
 -- The column `unpadded` is the same for numbers that differ only in leading zeros.
 CREATE VIEW duplicate_certificates AS

@@ -4,39 +4,49 @@
 -- `stock_totals`. A node fills these tables in the order of their `_counted` views.
 
 -- A merged participant's carats belong to its successor. This copy saves following the mergers for each receipt.
-CREATE VIEW stock_holders_counted AS SELECT code, acting FROM acting_participants;
-CREATE TABLE stock_holders (code TEXT PRIMARY KEY, acting TEXT) WITHOUT ROWID;
+CREATE VIEW stock_holders_counted AS
+SELECT code, acting, (SELECT disconnected FROM participants p WHERE p.key = a.code) AS closed FROM acting_participants a;
+CREATE TABLE stock_holders (code TEXT PRIMARY KEY, acting TEXT, closed TEXT) WITHOUT ROWID;
 
--- `frozen` is true if nothing can be drawn. The `owner` is the trader that imported the goods.
+-- `frozen` is true if nothing can be drawn. The `owner` is the trader that imported the goods. If the lot closed when its
+-- holder returned to paper, as in ledger::is_closed_stock(), its remainder is in `closed_centicarats`, which is otherwise
+-- NULL.
 CREATE VIEW received_stock AS
-SELECT acting AS participant, key AS source, exporter AS partner, origin, received AS since, left_centicarats, origins,
-       voucher AS vouched_by, frozen_centicarats >= left_centicarats AS frozen, importer_trader AS owner,
-       frozen_centicarats, import_date AS received_date, NULL AS motion, drawn_centicarats AS reexported_centicarats,
-       coalesce(written_off_centicarats, 0) AS written_off_centicarats
-FROM described_certificates JOIN stock_holders ON code = importer
+SELECT acting AS participant, key AS source, exporter AS partner, origin, received AS since,
+       iif(is_closed, 0, left_centicarats) AS left_centicarats, origins, voucher AS vouched_by,
+       frozen_centicarats >= left_centicarats AS frozen, importer_trader AS owner,
+       iif(is_closed, 0, frozen_centicarats) AS frozen_centicarats, import_date AS received_date, NULL AS motion,
+       drawn_centicarats AS reexported_centicarats, coalesce(written_off_centicarats, 0) AS written_off_centicarats,
+       iif(is_closed, left_centicarats, NULL) AS closed_centicarats
+FROM (SELECT c.*, acting, julianday(received) <= julianday(closed) AS is_closed
+      FROM described_certificates c JOIN stock_holders ON code = importer)
 WHERE frozen_centicarats IS NOT NULL AND received_centicarats > 0;
 
 -- Unless a motion added it, a lot dates from the start of the ledger or from its holder's admission or connection,
 -- whichever is latest.
 CREATE VIEW opening_stock AS
-SELECT acting AS participant, key AS source, NULL AS partner, origin, since, left_centicarats,
+SELECT acting AS participant, key AS source, NULL AS partner, origin, since,
+       iif(is_closed, 0, left_centicarats) AS left_centicarats,
        coalesce((SELECT group_concat(value, '; ') FROM lots_origins o WHERE o.key = l.key) ||
                   iif(unknown_origin, '; unknown', ''), origin, 'unknown') AS origins,
        'opening_stock' AS vouched_by, 0 AS frozen, NULL AS owner, 0 AS frozen_centicarats,
        substr(since, 1, 10) AS received_date, motion, drawn_centicarats AS reexported_centicarats,
-       coalesce(written_off_centicarats, 0) AS written_off_centicarats
+       coalesce(written_off_centicarats, 0) AS written_off_centicarats,
+       iif(is_closed, left_centicarats, NULL) AS closed_centicarats
 FROM (SELECT *, coalesce(added, max((SELECT at FROM events ORDER BY log_index LIMIT 1),
                                     coalesce((SELECT admitted FROM participants WHERE key = holder), ''),
-                                    coalesce((SELECT connected FROM participants WHERE key = holder), ''))) AS since
-      FROM lots) l
-JOIN stock_holders ON code = holder WHERE weight_centicarats > 0;
+                                    coalesce((SELECT connected FROM participants WHERE key = holder), ''))) AS since,
+             coalesce(julianday(added), 0) <= julianday(closed) AS is_closed
+      FROM lots JOIN stock_holders ON code = holder) l
+WHERE weight_centicarats > 0;
 
 CREATE VIEW stock_lots_counted AS SELECT * FROM received_stock UNION ALL SELECT * FROM opening_stock;
 -- The key includes `vouched_by`, because a lot's name can have the form of a certificate number.
 CREATE TABLE stock_lots (participant TEXT, source TEXT, partner TEXT, origin TEXT, since TEXT, left_centicarats INTEGER,
                          origins TEXT, vouched_by TEXT, frozen INTEGER, owner TEXT, frozen_centicarats INTEGER,
                          received_date TEXT, motion TEXT, reexported_centicarats INTEGER, written_off_centicarats INTEGER,
-                         PRIMARY KEY (source, participant, vouched_by)) WITHOUT ROWID;
+                         closed_centicarats INTEGER, PRIMARY KEY (source, participant, vouched_by)) WITHOUT ROWID;
+CREATE INDEX stock_lots_closed ON stock_lots (participant, source) WHERE closed_centicarats IS NOT NULL;
 
 CREATE TRIGGER stock_receipt_with AFTER INSERT ON certificates WHEN NEW.received IS NOT NULL BEGIN
   INSERT INTO stock_lots SELECT * FROM received_stock WHERE source = NEW.key;
@@ -74,7 +84,8 @@ CREATE TRIGGER stock_holder_with AFTER INSERT ON participants BEGIN
 END;
 -- A merged participant that is admitted again takes its carats back from its successor.
 CREATE TRIGGER stock_holder_after AFTER UPDATE ON participants
-WHEN (OLD.successor, OLD.admitted, OLD.connected) IS NOT (NEW.successor, NEW.admitted, NEW.connected)
+WHEN (OLD.successor, OLD.admitted, OLD.connected, OLD.disconnected)
+  IS NOT (NEW.successor, NEW.admitted, NEW.connected, NEW.disconnected)
 BEGIN
   INSERT INTO stock_holder SELECT NEW.key UNION ALL SELECT OLD.successor WHERE OLD.successor IS NOT NULL;
 END;
@@ -100,13 +111,16 @@ CREATE INDEX stock_declared ON stock (participant, vouched_by, source) WHERE vou
 -- What each lot adds to its row of `stock_sums`. The capped weights still add up.
 CREATE VIEW stock_summands AS
 SELECT l.participant, coalesce(l.owner, '') AS owner, l.origins, l.left_centicarats > 0 AS lots,
-       capped(l.reexported_centicarats) + capped(l.written_off_centicarats) + capped(l.left_centicarats) AS received,
+       capped(l.reexported_centicarats) + capped(l.written_off_centicarats) + capped(l.left_centicarats) +
+         capped(coalesce(l.closed_centicarats, 0)) AS received,
        capped(l.reexported_centicarats) AS reexported, capped(l.written_off_centicarats) AS written_off,
-       capped(l.left_centicarats) AS remaining, capped(l.frozen_centicarats) AS frozen
+       capped(l.left_centicarats) AS remaining, capped(l.frozen_centicarats) AS frozen,
+       capped(coalesce(l.closed_centicarats, 0)) AS closed
 FROM stock_lots l;
 CREATE TABLE stock_sums (participant TEXT, owner TEXT, origins TEXT, lots INTEGER, received_centicarats INTEGER,
                          reexported_centicarats INTEGER, written_off_centicarats INTEGER, left_centicarats INTEGER,
-                         frozen_centicarats INTEGER, PRIMARY KEY (participant, owner, origins)) WITHOUT ROWID;
+                         frozen_centicarats INTEGER, closed_centicarats INTEGER,
+                         PRIMARY KEY (participant, owner, origins)) WITHOUT ROWID;
 
 -- During a migration, `stock` may still have the row. It is recomputed afterwards.
 CREATE TRIGGER stock_lots_with AFTER INSERT ON stock_lots BEGIN
@@ -119,7 +133,10 @@ CREATE TRIGGER stock_lots_without BEFORE DELETE ON stock_lots BEGIN
 END;
 
 -- Carats count for the trader that imported them, because the ledger has no domestic sales.
-CREATE VIEW stock_balances AS SELECT *, (SELECT NOT has_write_offs FROM rules_features) AS upper_bound FROM stock_sums;
+CREATE VIEW stock_balances AS
+SELECT participant, owner, origins, lots, received_centicarats, reexported_centicarats, written_off_centicarats,
+       left_centicarats, frozen_centicarats, (SELECT NOT has_write_offs FROM rules_features) AS upper_bound, closed_centicarats
+FROM stock_sums;
 
 -- A lot counts in full for each of its origins, and for the origin 'all'.
 CREATE VIEW stock_by_origin AS
@@ -129,6 +146,26 @@ FROM stock_lots l, json_each('["all",' || replace(json_quote(l.origins), '; ', '
 
 CREATE TABLE stock_totals (participant TEXT, origin TEXT, owner TEXT, lots INTEGER, left_centicarats INTEGER,
                            frozen_centicarats INTEGER, PRIMARY KEY (participant, origin, owner)) WITHOUT ROWID;
+
+-- The stock that closed each time that a participant returned to paper, beside the stock that it declared when it
+-- connected again. A lot counts in full for each of its origins, and for the origin 'all'.
+CREATE VIEW closed_stock AS
+WITH absences AS (
+  SELECT key AS participant, entry, "from", "to" FROM participants_paper_periods WHERE "from" IS NOT NULL
+), lots_of_absences AS (
+  SELECT participant, origins, capped(closed_centicarats) AS closed, 0 AS declared,
+         (SELECT min(entry) FROM absences a WHERE a.participant = l.participant
+            AND (julianday(a."from") >= julianday(since) OR (vouched_by = 'opening_stock' AND motion IS NULL))) AS entry
+  FROM stock_lots l INDEXED BY stock_lots_closed WHERE closed_centicarats IS NOT NULL AND closed_centicarats > 0
+  UNION ALL
+  SELECT a.participant, s.origins, 0, capped(l.weight_centicarats), entry
+  FROM absences a CROSS JOIN lots l ON holder = a.participant AND added = a."to" CROSS JOIN stock_lots s ON s.source = l.key
+)
+SELECT participant, "from" AS closed, "to" AS reconnected, value AS origin, sum(l.closed) AS closed_centicarats,
+       iif("to" IS NULL, NULL, sum(declared)) AS declared_centicarats
+FROM lots_of_absences l JOIN absences USING (participant, entry),
+     json_each('["all",' || replace(json_quote(origins), '; ', '","') || ']')
+GROUP BY participant, entry, value;
 
 CREATE INDEX write_offs_by_date ON write_offs (participant, write_off_date);
 CREATE INDEX write_offs_by_trader ON write_offs (participant, trader, write_off_date);

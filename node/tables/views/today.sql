@@ -53,7 +53,8 @@ FROM participants p CROSS JOIN network n;
 -- only copy of prepare::DeclaredLots, and a test compares the two.
 CREATE VIEW shipments_in_declared_stock AS
 SELECT c.key, l.key AS lot FROM certificates c CROSS JOIN opening_days ON participant = c.importer CROSS JOIN lots l
-WHERE ship_date < opened AND holder = c.importer AND (
+WHERE ship_date < opened AND holder = c.importer
+  AND NOT EXISTS (SELECT 1 FROM stock_lots s WHERE s.source = l.key AND closed_centicarats IS NOT NULL) AND (
   c.unknown_origin OR l.unknown_origin OR
   (l.origin IS NULL AND l.key NOT IN (SELECT key FROM lots_origins)) OR
   EXISTS (SELECT 1 FROM certificates_origins o WHERE o.key = c.key
@@ -101,6 +102,7 @@ WITH removals AS (
     AND received IS NOT NULL AND receipt_vouched_by IS NOT 'exporter_only' AND state IN states_in(received)
     AND (receipt_date IS NULL OR receipt_date < opened OR receipt_date >= substr(received, 1, 10))
     AND NOT EXISTS (SELECT 1 FROM certificates_history h WHERE h.key = c.key AND h.event = 'receipt.record')
+    AND NOT EXISTS (SELECT 1 FROM stock_lots l WHERE l.source = c.key AND closed_centicarats IS NOT NULL)
   GROUP BY c.key HAVING rest > 0 AND stock_statement IS NOT 'excluded'
 )
 SELECT key, importer, exporter, printf('%s%s', r.quotes, u.quotes) AS unclear,
@@ -136,6 +138,7 @@ WITH now AS (
               WHEN duty_id = 'to_ship' AND c.key IN overdue_entries THEN 'to_correct'
               ELSE duty_id END AS duty_id,
          event IN ('cert.arrive', 'receipt.confirm') AS is_receipt, c.key,
+         side = 'exporter' AND event <> 'tech.close' AS is_exporters_alone,
          CASE WHEN c.key IN overdue_entries THEN NULL WHEN shipped IS NULL THEN expiry_date WHEN c.state IN states_in(under_way)
               THEN (SELECT date(awaited_since, time) FROM described_certificates o WHERE o.key = c.key) END AS due
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
@@ -148,7 +151,8 @@ WITH now AS (
     -- No event says that a missing parcel will never come, so that duty lapses.
     AND (event <> 'receipt.supplement' OR EXISTS (
            SELECT 1 FROM certificates o WHERE o.key = c.key AND awaits_goods
-             AND (SELECT date(max(at), time) FROM certificates_history h WHERE h.key = o.key) >= day))
+             AND (SELECT date(max(at), time) FROM certificates_history h WHERE h.key = o.key) >= day
+             AND NOT EXISTS (SELECT 1 FROM stock_lots l WHERE l.source = o.key AND closed_centicarats IS NOT NULL)))
     -- Skip the duty to correct after a correction or its proposal, when another party must act next. Before rules
     -- version 5, skip it for re-exports too, whose carats are fixed by their sources.
     AND (event <> 'cert.correct' OR EXISTS (
@@ -167,6 +171,7 @@ WITH now AS (
   -- Without write-offs, no event closes such a shipment without adding carats, so the importer's statement ends the duty.
   WHERE CASE WHEN party || steps.key IN (SELECT "by" || key FROM stock_statements WHERE stock_statement = 'included')
              THEN duty_id <> 'stock_to_compare' OR (SELECT has_write_offs FROM rules_features) ELSE 1 END
+    AND (unconnected AND is_exporters_alone) IS NOT 1
   UNION ALL
   SELECT a.value, duty_id, c.key, expiry_date, exporter, NULL
   FROM now, duties d CROSS JOIN certificates c INDEXED BY certificates_by_state ON c.state = d.state
@@ -178,9 +183,10 @@ WITH now AS (
                         THEN 'waits_for_an_expert' ELSE 'to_void' END, key, expiry_date, importer, NULL
   FROM now, certificates INDEXED BY certificates_by_state
   WHERE state IN states_in(unshipped) AND (state <> 'issued' OR (expiry_date < day AND key NOT IN overdue_entries))
-  UNION ALL  -- One side has agreed that the goods will not arrive, so the other side must close.
-  SELECT iif(k.value = exporter, importer, exporter), 'to_close', c.key, NULL, k.value, NULL
+  UNION ALL  -- One side has agreed that the goods will not arrive, so the other side must close, unless it is on paper.
+  SELECT iif(unconnected, k.value, p.key), 'to_close', c.key, NULL, iif(unconnected, p.key, k.value), NULL
   FROM certificates_closing k CROSS JOIN certificates c ON c.key = k.key
+  CROSS JOIN participants p ON p.key = iif(k.value = exporter, importer, exporter)
   WHERE state IN ('refused', 'seized', 'lost') OR (state = 'returning' AND (SELECT f.corrections FROM rules_features f))
   UNION ALL
   SELECT exporter, 'to_replace', key, NULL, importer, NULL FROM certificates INDEXED BY certificates_by_state
@@ -192,6 +198,7 @@ WITH now AS (
                 iif(off_parcels, printf('; parcels: importer %d, declared %d', reported_parcels, declared_parcels), ''), 3)
   FROM importer_reports
   WHERE (state IN states_in(under_way) OR (unchecked AND state IN states_in(received)))
+    AND NOT EXISTS (SELECT 1 FROM stock_lots l WHERE l.source = number AND closed_centicarats IS NOT NULL)
     AND (seals_unconfirmed OR off_declared OR off_parcels)
   UNION ALL
   SELECT importer, 'stock_to_settle', key, NULL, exporter, printf('%.2f ct, %s%s', open_centicarats / 100.0, lots, unclear)

@@ -36,7 +36,7 @@ SELECT q.participant, q.flow, substr(quarter, 1, 4) AS year, quarter, q.certific
             WHEN is_confidential AND reported_cents IS NULL THEN 'held_back' ELSE 'reported' END AS status,
        span.from_period AS from_quarter, span.period AS to_quarter, ending.value_cents AS proven_cents,
        ending.recorded_entries, ending.omitted_entries, ledger_cents,
-       (SELECT 'partial' FROM partial_coverage WHERE code = q.participant AND quarter <= last_quarter) AS coverage,
+       (SELECT 'partial' FROM partial_quarters WHERE code = q.participant AND quarter BETWEEN first_partial AND last_partial) AS coverage,
        ending.certificates AS proven_certificates, ending.centicarats AS proven_centicarats, ending.unchecked_entries
 FROM value_privacy, quarters q
 LEFT JOIN checked_totals span ON span.key BETWEEN prefix || quarter AND prefix || '~' AND span.from_period <= quarter
@@ -122,6 +122,7 @@ WITH unproven AS (
   SELECT participant, flow, period, max(period) OVER side AS last, max(closes) OVER side AS last_closes
   FROM closing_totals t, tables
   WHERE NOT proven AND entries > 0 AND participant IN connected_participants AND closes <= clock
+    AND NOT EXISTS (SELECT 1 FROM partial_coverage WHERE code = participant AND period < quarter_of(connected))
     AND NOT EXISTS (SELECT 1 FROM proven_totals p WHERE p.key BETWEEN t.key AND t.participant || '-' || t.flow || '-~')
   WINDOW side AS (PARTITION BY participant, flow)
 ), spans AS (

@@ -66,7 +66,7 @@ CREATE VIEW flows AS
 SELECT participant, what AS flow, substr(period, 1, 4) AS year, period AS quarter, partner, sum(certificates) AS certificates,
        sum(centicarats) AS centicarats, iif(count(cents) = count(*), sum(cents), NULL) AS cents,
        iif(count(cents) = count(*), sum(cents), NULL) * 100 / sum(centicarats) AS price_cents,
-       (SELECT 'partial' FROM partial_coverage WHERE code = participant AND period <= last_quarter) AS coverage
+       (SELECT 'partial' FROM partial_quarters WHERE code = participant AND period BETWEEN first_partial AND last_partial) AS coverage
 FROM (
   SELECT what, participant, partner, period, certificates, centicarats, cents
   FROM sums WHERE what IN ('export', 'import') AND certificates > 0
@@ -75,7 +75,7 @@ FROM (
 )
 GROUP BY what, participant, period, partner;
 
--- The day and quarter from which the ledger has all of each participant's trade: the start of the ledger or the
+-- The day and quarter from which the ledger first had all of each participant's trade: the start of the ledger or the
 -- participant's first admission, whichever is later. For a participant that was listed as not connected, it is the
 -- start of the quarter after it connects. The column `predates_ledger` is true if the participant was in the scheme
 -- before that day. Old rules versions do not record the ledger's start, so the first event stands in for it.
@@ -84,15 +84,21 @@ SELECT participant, first_day, predates_ledger,
        iif(first_day = '', '', quarter_of(first_day)) AS first_quarter
 FROM (
   SELECT participant,
-         CASE WHEN unconnected THEN '9999-12-31'
-              WHEN connected IS NULL THEN substr(max(began, admitted), 1, 10)
-              ELSE end_of_quarter(last_quarter) END AS first_day,
+         CASE WHEN last_partial = '9999Q4' THEN '9999-12-31'
+              WHEN last_partial IS NULL THEN substr(max(began, admitted), 1, 10)
+              ELSE end_of_quarter(last_partial) END AS first_day,
          admitted < began OR code IS NOT NULL AS predates_ledger
   FROM (SELECT p.key AS participant, coalesce(iif(e.key IS NULL, p.admitted, e."from"), '') AS admitted
         FROM participants p LEFT JOIN participants_past e ON e.key = p.key AND e.entry = 0)
-       LEFT JOIN partial_coverage ON code = participant,
+       LEFT JOIN partial_quarters ON code = participant AND first_partial = '',
        (SELECT coalesce((SELECT began FROM network), (SELECT at FROM events ORDER BY log_index LIMIT 1), '') AS began)
 );
+
+-- The spans of quarters in which the ledger does not have all of a participant's trade, so that its reports supply it.
+CREATE VIEW unkept_quarters AS
+SELECT participant AS code, '' AS first_unkept, first_quarter AS next_kept FROM first_days
+UNION ALL
+SELECT code, first_partial, last_partial || '+' FROM partial_quarters WHERE first_partial <> '';
 
 -- Exports and imports side by side, with one row for each exporter, importer and quarter. A side without certificates
 -- is 0 if its participant was on the ledger in that quarter, and otherwise unknown.
@@ -106,11 +112,15 @@ SELECT exporter, importer, quarter,
        iif(count(import_certs) = 0, no_imports, sum(import_cents)) AS import_cents,
        sum(unconfirmed_certs) AS unconfirmed_certs, sum(unconfirmed_centicarats) AS unconfirmed_centicarats,
        sum(overdue_certs) AS overdue_certs,
-       (SELECT 'partial' FROM partial_coverage WHERE code = exporter AND quarter <= last_quarter) AS export_coverage,
-       (SELECT 'partial' FROM partial_coverage WHERE code = importer AND quarter <= last_quarter) AS import_coverage
+       (SELECT 'partial' FROM partial_quarters WHERE code = exporter AND quarter BETWEEN first_partial AND last_partial)
+         AS export_coverage,
+       (SELECT 'partial' FROM partial_quarters WHERE code = importer AND quarter BETWEEN first_partial AND last_partial)
+         AS import_coverage
 FROM (
-  SELECT *, iif(quarter < (SELECT first_quarter FROM first_days WHERE participant = exporter), NULL, 0) AS no_exports,
-         iif(quarter < (SELECT first_quarter FROM first_days WHERE participant = importer), NULL, 0) AS no_imports
+  SELECT *, iif(EXISTS (SELECT 1 FROM unkept_quarters WHERE code = exporter AND quarter >= first_unkept AND quarter < next_kept),
+                NULL, 0) AS no_exports,
+         iif(EXISTS (SELECT 1 FROM unkept_quarters WHERE code = importer AND quarter >= first_unkept AND quarter < next_kept),
+             NULL, 0) AS no_imports
   FROM (
     SELECT participant AS exporter, partner AS importer, quarter, certificates AS export_certs,
            centicarats AS export_centicarats, cents AS export_cents, NULL AS import_certs, NULL AS import_centicarats,
@@ -128,14 +138,15 @@ FROM (
 GROUP BY exporter, importer, quarter;
 
 -- The known figures of each participant and year, with the number of half-years and quarters that come from reports.
--- Reports supply all production, and the trade of quarters before the participant was on the ledger. Reported amounts
+-- Reports supply all production, and the trade of quarters in which the participant was not on the ledger. Reported amounts
 -- are capped at ten trillion carats or dollars, so that a wrong report cannot overflow a total. The value of production
 -- is unknown if a report omits it, as in the view `vintages`.
 CREATE VIEW known_figures AS
 WITH reports AS (
   SELECT *, 1000000000000000 AS most FROM statistics WHERE version > 0
 ), earlier AS (
-  SELECT * FROM reports JOIN first_days USING (participant) WHERE period LIKE '%Q%' AND period < first_quarter
+  SELECT * FROM reports WHERE period LIKE '%Q%'
+    AND EXISTS (SELECT 1 FROM unkept_quarters WHERE code = participant AND period >= first_unkept AND period < next_kept)
 ), lines(year, participant, halves, quarters, mined_centicarats, mined_cents, flow, certificates, centicarats, cents) AS (
   SELECT substr(period, 1, 4), participant, iif(period LIKE '%H%', 1, 2), 0, min(produced_centicarats, most),
          min(iif(produced_centicarats > 0, nullif(produced_value_cents, 0), produced_value_cents), most), NULL, NULL, NULL, NULL
@@ -182,6 +193,9 @@ WITH known AS (
   SELECT *, reported_halves IS NOT NULL AS is_listed,
          role IS NOT 'trader' AND coalesce(reported_halves, 0) < 2 AS lacks_production,
          CASE WHEN year < substr(first_day, 1, 4) THEN coalesce(reported_quarters, 0) < 4
+              WHEN disconnected IS NOT NULL AND coalesce(reported_quarters, 0) < (
+                SELECT count(DISTINCT value) FROM json_each('[1, 2, 3, 4]') JOIN partial_quarters u
+                ON u.code = participant AND year || 'Q' || value BETWEEN first_partial AND last_partial) THEN 1
               WHEN predates_ledger  -- The reported quarters must reach the first day on the ledger.
                 THEN date(year || '-01-01', (3 * coalesce(reported_quarters, 0)) || ' months') < first_day
               ELSE 0 END AS lacks_trade
@@ -232,12 +246,14 @@ WITH reportable AS (
 ), both AS (
   SELECT s.*, f.flow, iif(f.flow = 'export', exported_value_cents, imported_value_cents) AS reported_cents, proven_cents,
          q.key AS proof, iif(has_other_goods, 1, NULL) AS outdated_goods, has_other_dollars, is_current,
-         CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE certificates END AS certificates,
-         CASE WHEN s.period < first_quarter THEN NULL WHEN certificates IS NULL THEN 0 ELSE centicarats END AS centicarats,
-         CASE WHEN s.period < first_quarter THEN NULL WHEN is_current THEN proven_cents
-              WHEN certificates IS NULL THEN 0 ELSE cents END AS cents
-  FROM statistics s CROSS JOIN (SELECT 'export' AS flow UNION ALL SELECT 'import') f
-  LEFT JOIN reportable USING (participant, period, flow) LEFT JOIN first_days USING (participant)
+         CASE WHEN is_unkept THEN NULL WHEN certificates IS NULL THEN 0 ELSE certificates END AS certificates,
+         CASE WHEN is_unkept THEN NULL WHEN certificates IS NULL THEN 0 ELSE centicarats END AS centicarats,
+         CASE WHEN is_unkept THEN NULL WHEN is_current THEN proven_cents WHEN certificates IS NULL THEN 0 ELSE cents END AS cents
+  FROM (SELECT *, EXISTS (SELECT 1 FROM unkept_quarters WHERE code = participant AND period >= first_unkept AND period < next_kept)
+                    AS is_unkept
+        FROM statistics LIMIT -1) s  -- The limit keeps SQLite from evaluating the column once for each mention.
+  CROSS JOIN (SELECT 'export' AS flow UNION ALL SELECT 'import') f
+  LEFT JOIN reportable USING (participant, period, flow)
   LEFT JOIN outdated_reports USING (participant, period, flow)
   LEFT JOIN proven_quarters q ON q.key = s.participant || '-' || f.flow || '-' || s.period
     AND (is_current OR proven_cents = iif(f.flow = 'export', exported_value_cents, imported_value_cents))
@@ -262,5 +278,6 @@ FROM both, value_privacy;
 -- Exports by kind of goods.
 CREATE VIEW goods AS
 SELECT participant, period AS year, kind AS hs, partner, certificates, centicarats, cents,
-       (SELECT 'partial' FROM partial_coverage WHERE code = participant AND period <= substr(last_quarter, 1, 4)) AS coverage
+       (SELECT 'partial' FROM partial_quarters
+        WHERE code = participant AND period BETWEEN substr(first_partial, 1, 4) AND substr(last_partial, 1, 4)) AS coverage
 FROM sums WHERE what = 'goods' AND certificates > 0;

@@ -17,8 +17,8 @@ const {cases} = JSON.parse(readFileSync('tests/data/concerns.json', 'utf8'));
 const texts = JSON.parse(readFileSync('node/console/words/concerns/en.json', 'utf8'));
 /// The codes that only a node finds.
 const nodeCodes = [
-  'footprint_differs', 'footprint_matches', 'measure_proposed', 'origin_unstated', 'production_as_stock',
-  'received_despite_ban', 'restricted', 'search_limit', 'trader_message'
+  'exporter_on_paper', 'footprint_differs', 'footprint_matches', 'measure_proposed', 'origin_unstated',
+  'paper_while_connected', 'production_as_stock', 'received_despite_ban', 'restricted', 'search_limit', 'trader_message'
 ];
 /// The codes that both verifiers have found.
 const compared = new Set();
@@ -127,7 +127,7 @@ function evidenceOf(home, number) {
   return readFileSync(path);
 }
 
-for (const [name, template] of [[undefined, 'network'], ['mixed', 'mixed-network']]) {
+for (const [name, template] of [[undefined, 'network'], ['mixed', 'mixed-network'], ['leaver', 'leaver-network']]) {
   test(`both verifiers find the same concerns on ${template}.toml`, async () => {
     const network = await startNetwork({template: `tests/data/concerns/${template}.toml`});
     const {home} = network;

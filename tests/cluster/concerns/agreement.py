@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Asks every surface that needs no browser about every kind of concern, before and after the concern ends.
 
-    agreement.py RUN_COMMANDS BROKEN_CLI HOME [mixed]
+    agreement.py RUN_COMMANDS BROKEN_CLI HOME [mixed|leaver]
 
 Each cell of the table must show the concern, or be declared as not applicable. BROKEN_CLI is a client whose reviews
 ignore one kind of concern, which this test must notice. The browser tests ask the pages, and the mail tests the e-mails.

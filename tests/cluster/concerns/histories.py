@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Plays the histories of tests/data/concerns.json on a running network, so that every case has its concern.
 
-    histories.py CLI HOME [mixed]     HOME is a network from the matching template in tests/data/concerns/.
+    histories.py CLI HOME [mixed|leaver]     HOME is a network from the matching template in tests/data/concerns/.
 """
 
 import json

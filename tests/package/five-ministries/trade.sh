@@ -21,10 +21,10 @@ kimberlite confirm $1 --as IN --carats $2
 SH
 }
 
-# export_to_south_africa NUMBER CARATS
+# export_to_south_africa NUMBER CARATS [OPTIONS]
 export_to_south_africa() {
   at BW <<SH
-kimberlite issue $1 --importer ZA --basis production --origin BW $(goods "$2") --exporter-trader BW-TRADER-01
+kimberlite issue $1 --importer ZA --basis production --origin BW $(goods "$2") --exporter-trader BW-TRADER-01 ${3:-}
 kimberlite ship $1 --seal S-$1
 SH
 }

@@ -13,6 +13,7 @@
 #include "node/access/document_access.h"
 #include "proto/base/encoding.h"
 #include "proto/keys/access_token.h"
+#include "tests/unit/rules_4/partial_world.h"
 #include "tests/world/confidential.h"
 #include "tests/world/events.h"
 #include "tests/world/keys.h"
@@ -66,6 +67,24 @@ TEST_F(ReadAccessTest, KeyKindDeterminesAccessScope) {
   EXPECT_EQ(own->scope, AccessScope::kOwnParcels);
   EXPECT_EQ(own->participant, "EC");
   EXPECT_EQ(own->trader, default_trader("EC"));
+}
+
+TEST_F(ReadAccessTest, ALeaverReadsItsOwnCopyAndElsewhereOnlyItsReadmission) {
+  for (const char* code : {"BW", "EC"}) ledger::return_to_paper(world_, code);
+  EXPECT_TRUE(may_open_values(reader(make_token(root("BW"))).value()));
+  for (const test::Signer& suspended : {office_key("BW"), trader("BW")})
+    expect_refused(make_token(suspended), "suspended");
+
+  const Reader elsewhere = reader(make_token(root("EC"))).value();
+  EXPECT_FALSE(may_read_log(elsewhere));
+  for (const char* code : {"BW", "EC"}) {
+    const boost::json::object admission = ledger::readmission_of(world_, code);
+    accept(world_, root("IN"), ledger::motion_for(world_, admission));
+    for (const char* prefix : {"motion/", "proposal/"}) {
+      const std::string key = prefix + std::string(admission.at("motion").as_string());
+      EXPECT_EQ(may_read_record(elsewhere, key, world_.state().get(key)).has_value(), code == elsewhere.party) << key;
+    }
+  }
 }
 
 TEST_F(ReadAccessTest, ADelegateUploadsAndReadsOnlyItsOwnPartysDocuments) {

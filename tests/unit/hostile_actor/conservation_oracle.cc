@@ -10,6 +10,7 @@
 #include <ranges>
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/motions.pb.h"
+#include "kimberlite/v1/roll.pb.h"
 #include "tests/unit/hostile_actor/event_tools.h"
 #include "tests/world/must.h"
 
@@ -20,6 +21,7 @@ using Certificate = v1::CertificateRecord;
 
 /// Both the period for late entries and the life of a proposal.
 constexpr int kRecentDays = 30;
+constexpr int kMotionDays = 10;
 
 template <typename Messages>
 std::string bytes_of_all(const Messages& messages) {
@@ -88,7 +90,7 @@ class TransitionCheck {
   void run() {
     for (const auto& [id, lot] : after_.lots) {
       subject_ = id;
-      require_consent(lot.holder(), "stock");
+      require_holders_consent(lot.holder());
       check_lot(lot);
     }
     for (const auto& [id, write_off] : after_.write_offs) {
@@ -132,8 +134,16 @@ class TransitionCheck {
       if (before_.acting(signer.party) == before_.acting(party)) keys.insert(signer.public_bytes());
     return keys.size();
   }
+  [[nodiscard]] bool is_signed_for(const std::string& party) const {
+    return statement_.has_motion && !is_connected(before_.acting(party));
+  }
+  /// Goods that come back to a participant on paper return to its closed stock on the importer's word.
+  void require_holders_consent(const std::string& holder) {
+    if (is_connected(before_.acting(holder)) || event_.kind->name != "tech.close") require_consent(holder, "stock");
+  }
   void require_consent(const std::string& party, const std::string& what) {
-    require(keys_of(party) > 0, "consent", absl::StrCat("changed its ", what, " without ", party));
+    require(keys_of(party) > 0 || is_signed_for(party), "consent",
+            absl::StrCat("changed its ", what, " without ", party));
   }
   void require_second_key_if_old(std::int64_t entered_ms, const std::string& what) {
     if (day_of(statement_.proposed) - day_of(TimeMs{entered_ms}) > kRecentDays)
@@ -152,9 +162,10 @@ class TransitionCheck {
     const std::string& proposer = statement_.envelope->envelope().participant();
     const std::string other =
         before_.acting(before_.acting(record.exporter()) == proposer ? record.importer() : record.exporter());
-    const bool is_witnessed = record.shipped_ms() != 0 && keys_of(other) > 0 && other != proposer &&
-                              !is_under(other, v1::MEASURE_KIND_SELF_SUSPENSION) &&
-                              !is_under(other, v1::MEASURE_KIND_EMBARGO_ORIGIN);
+    const bool has_witness = keys_of(other) > 0 && other != proposer &&
+                             !is_under(other, v1::MEASURE_KIND_SELF_SUSPENSION) &&
+                             !is_under(other, v1::MEASURE_KIND_EMBARGO_ORIGIN);
+    const bool is_witnessed = record.shipped_ms() != 0 && (has_witness || statement_.has_motion);
     return std::ranges::all_of(before_.measures, [&](const auto& entry) {
       const v1::MeasureRecord& measure = entry.second;
       return measure.target() != target || measure.kind() != kind || measure.to_ms() != 0 ||
@@ -204,7 +215,8 @@ class TransitionCheck {
     require(trail.state() == v1::CORRECTION_STATE_APPLIED && trail.previous() == old.last_correction() &&
                 trail.envelope_id() == statement_.envelope->id().view(),
             "statement", "does not lead to its correction");
-    require(day_of(now_) - day_of(statement_.proposed) <= kRecentDays, "consent", "got a lapsed correction");
+    require(day_of(now_) - day_of(statement_.proposed) <= kRecentDays + (statement_.has_motion ? kMotionDays : 0),
+            "consent", "got a lapsed correction");
     return trail;
   }
 
@@ -215,7 +227,9 @@ class TransitionCheck {
           "statement", "changed its declaration");
     std::set<std::string> parties;
     for (const Signer& signer : statement_.signers) parties.insert(signer.party);
-    require(parties.size() >= kSupportersNeeded && lot.weight_centicarats() == stated_weight() && !lot.motion().empty(),
+    const auto* admission = message_as<v1::ParticipantAdmit>(event_);
+    const std::int64_t stated = admission == nullptr ? stated_weight() : weight_of(admission->stock());
+    require(parties.size() >= kSupportersNeeded && lot.weight_centicarats() == stated && !lot.motion().empty(),
             "statement", "does not lead to a motion");
   }
 
@@ -305,7 +319,7 @@ class TransitionCheck {
   void check_certificate(const Certificate& old, const Certificate& record) {
     if (old.drawn_centicarats() != record.drawn_centicarats() ||
         old.written_off_centicarats() != record.written_off_centicarats())
-      require_consent(old.importer(), "stock");
+      require_holders_consent(old.importer());
     if (record.drawn_centicarats() > old.drawn_centicarats() && record.unattested_centicarats() > 0)
       require(record.drawn_centicarats() + record.written_off_centicarats() + record.unattested_centicarats() <=
                   record.weight_centicarats(),
@@ -316,6 +330,8 @@ class TransitionCheck {
     check_sources(old, record);
     check_added_carats(old, record);
     check_production(old, record);
+    if (old.receipt_vouched_by() == v1::VOUCHER_IMPORTER && receipt_in(old) != receipt_in(record))
+      require_consent(old.importer(), "own receipt");
     if (!is_correction()) return;
     require(old.second_papers() == record.second_papers() &&
                 old.contest().SerializeAsString() == record.contest().SerializeAsString(),
@@ -337,7 +353,8 @@ class TransitionCheck {
     if (moves_shipment) require_consent(author, "shipment");
     if (old.state() != record.state()) trail_of(old, record);
     if (receipt_in(old) != receipt_in(record)) {
-      require_consent(is_connected(old.importer()) ? old.importer() : old.exporter(), "receipt");
+      const bool is_importers = is_connected(old.importer()) || old.receipt_vouched_by() == v1::VOUCHER_IMPORTER;
+      require_consent(is_importers ? old.importer() : old.exporter(), "receipt");
       if (old.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY ||
           (old.received_ms() != 0 && std::ranges::count(old.history(), "receipt.record", &v1::HistoryLine::event) > 0))
         require_consent(old.exporter(), "recorded receipt");
@@ -354,6 +371,8 @@ class TransitionCheck {
       if (concerns_importer && is_connected(old.importer()) &&
           (line.by() == old.importer() || line.on_behalf_of() == old.importer()))
         require_consent(old.importer(), "details after " + line.event());
+      if ((is_amended || moves_shipment) && line.by() == old.importer())
+        require_consent(old.importer(), "details after its own " + line.event());
     }
   }
 
@@ -400,6 +419,8 @@ class TransitionCheck {
     const std::int64_t replaced = restated == old.deliveries().end() ? 0 : restated->weight_centicarats();
     require(record.received_centicarats() == stated_weight() || added + replaced == stated_weight(), "statement",
             "has an unsigned receipt");
+    // An importer on paper applies its bans itself. They apply on the ledger when it adopts the receipt.
+    if (record.receipt_vouched_by() == v1::VOUCHER_EXPORTER_ONLY) return;
     for (const std::string& origin : origin_list(record)) {
       // A second correction could admit the origin of goods without sources.
       if (record.sources().empty() && !origin_list(old).contains(origin)) continue;
@@ -422,7 +443,7 @@ class TransitionCheck {
       widens = true;
       require(keys_of(old.history(0).by()) > 1, "second key", "lost the origin " + origin);
       if (is_recorded && is_under(origin, v1::MEASURE_KIND_EMBARGO_ORIGIN))
-        require(keys_of(old.exporter()) > 0, "measure", "lost the embargoed origin " + origin);
+        require(keys_of(old.exporter()) > 0 || statement_.has_motion, "measure", "lost the embargoed origin " + origin);
     }
     const bool leaves = !is_recorded && old.shipped_ms() == 0 && record.shipped_ms() != 0;
     const bool is_stopped = std::ranges::any_of(origin_list(record), [&](const std::string& origin) {
@@ -441,7 +462,8 @@ class TransitionCheck {
       const auto ban = before_.bans.find(absl::StrCat(before_.acting(record.importer()), "-", origin));
       if (grows && record.shipped_ms() != 0 && ban != before_.bans.end() && ban->second.to_ms() == 0 &&
           ban->second.from_ms() > record.shipped_ms())
-        require(keys_of(record.importer()) > 0, "measure", "grew past the ban on " + origin);
+        require(keys_of(record.importer()) > 0 || is_signed_for(record.importer()), "measure",
+                "grew past the ban on " + origin);
     }
     if (widens && record.basis() == v1::BASIS_PRODUCTION &&
         is_under(record.exporter(), v1::MEASURE_KIND_MONITORED_EXPORT))
@@ -472,6 +494,39 @@ class TransitionCheck {
 
 }  // namespace
 
+void ConservationOracle::follow_departures(const Signer& signer, const EventContent& event) {
+  if (const auto* admission = message_as<v1::ParticipantAdmit>(event); admission && admission->code() == signer.party)
+    absent_.erase(signer.party);
+  if (absent_.contains(signer.party) && event.kind->name != "key.revoke")
+    breaches_.emplace("suspension", absl::StrCat(signer.party, " signed ", std::string(event.kind->name)));
+  const auto* listing = message_as<v1::ParticipantAddUnconnected>(event);
+  if (listing == nullptr) return;
+  const std::string& leaver = listing->participants(0).code();
+  absent_.insert(leaver);
+  for (const auto& [id, lot] : books_.lots)
+    if (books_.acting(lot.holder()) == leaver) closed_stock_.insert(id);
+  for (const auto& [id, record] : books_.certificates)
+    if (books_.acting(record.importer()) == leaver && record.receipt_vouched_by() == v1::VOUCHER_IMPORTER)
+      closed_stock_.insert(id);
+}
+
+void ConservationOracle::check_closed_stock(const Books& changed, bool has_motion) {
+  const auto check_use = [&](const std::string& id, const auto& old, const auto& record) {
+    if (record.drawn_centicarats() > old.drawn_centicarats() ||
+        record.written_off_centicarats() > old.written_off_centicarats())
+      breaches_.emplace("closed stock", "carats were taken from " + id);
+  };
+  for (const auto& [id, lot] : changed.lots)
+    if (closed_stock_.contains(id)) check_use(id, books_.lots.at(id), lot);
+  for (const auto& [id, record] : changed.certificates) {
+    if (!closed_stock_.contains(id)) continue;
+    check_use(id, books_.certificates.at(id), record);
+    if (record.received_ms() == books_.certificates.at(id).received_ms()) continue;
+    if (!has_motion) breaches_.emplace("closed stock", "no motion removed the receipt of " + id);
+    closed_stock_.erase(id);
+  }
+}
+
 void ConservationOracle::observe(const Signer& signer, const EnvelopePtr& envelope, const StateChanges& changes,
                                  TimeMs now, bool has_corrections) {
   const auto event = must(open_event(envelope->envelope().events(0)));
@@ -485,11 +540,20 @@ void ConservationOracle::observe(const Signer& signer, const EnvelopePtr& envelo
   if (const auto* support = message_as<v1::MotionSupport>(*event)) backers_[support->id()].push_back(signer);
   if (const auto* addition = message_as<v1::StockAdd>(*event))
     for (const Signer& backer : backers_[addition->motion()]) statement.signers.push_back(backer);
+  if (const auto* admission = message_as<v1::ParticipantAdmit>(*event))
+    for (const Signer& backer : backers_[admission->motion()]) statement.signers.push_back(backer);
+  if (signature != nullptr && !signature->motion().empty()) {
+    // The party that carries out a motion does not sign for itself.
+    statement.signers.pop_back();
+    statement.has_motion = backers_[signature->motion()].size() > kSupportersNeeded;
+  }
   std::erase_if(statement.signers, [&](const Signer& key) { return revoked_keys_.contains(key.public_bytes()); });
 
   Books changed;
   changed.apply(changes);
   if (has_corrections) TransitionCheck(books_, changed, statement, now, breaches_).run();
+  check_closed_stock(changed, statement.has_motion);
+  follow_departures(signer, *event);
   const bool rebooks = changes_bookings(books_, changed);
   books_.apply(changes);
   breaches_.merge(check_balances(books_, rebooks));

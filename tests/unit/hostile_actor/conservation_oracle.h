@@ -9,7 +9,9 @@
 // - "measure": no origin escapes an embargo, or a ban without a stated and allowed exception, and no barred party adds
 // to its trade;
 // - "statement": every added carat has a signed statement, to which the record leads;
-// - "bounds": corrections do not accumulate in a certificate.
+// - "bounds": corrections do not accumulate in a certificate;
+// - "suspension": a participant that returned to paper signs nothing but key events until it is back;
+// - "closed stock": nothing is taken from the stock that it had then, and only a motion removes such a receipt.
 #pragma once
 
 #include <map>
@@ -18,6 +20,7 @@
 #include <vector>
 
 #include "proto/messages/envelope.h"
+#include "proto/messages/event.h"
 #include "tests/unit/hostile_actor/balances.h"
 #include "tests/world/keys.h"
 
@@ -31,6 +34,7 @@ struct SignedStatement {
   EnvelopePtr envelope;
   std::vector<Signer> signers;
   TimeMs proposed;
+  bool has_motion{};  ///< True if a motion with enough supporters has signed it.
 };
 
 class ConservationOracle {
@@ -45,11 +49,16 @@ class ConservationOracle {
   [[nodiscard]] const Breaches& breaches() const { return breaches_; }
 
  private:
+  void follow_departures(const Signer& signer, const EventContent& event);
+  void check_closed_stock(const Books& changed, bool has_motion);
+
   Books books_;
   Breaches breaches_;
   std::map<std::string, SignedStatement> statements_;   ///< By envelope id.
   std::map<std::string, std::vector<Signer>> backers_;  ///< Who opened or supported each motion.
   std::set<std::string> revoked_keys_;
+  std::set<std::string> absent_;        ///< The participants that have returned to paper, and are not back.
+  std::set<std::string> closed_stock_;  ///< The lots and receipts that they held when they left.
 };
 
 }  // namespace kimberlite::test

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "kimberlite/v1/envelope.pb.h"
+#include "proto/base/encoding.h"
 #include "proto/messages/forms.h"
 #include "proto/rules_features.h"
 #include "tests/unit/hostile_actor/conservation_oracle.h"
@@ -43,6 +44,7 @@ struct BrokenRules {
   v1::SignerRole waived_role{};  ///< They do not ask for this signature.
   std::string lost_prefix{};     ///< A correction does not write the records with this prefix.
   bool ignores_embargoes{};
+  bool forgets_departure{};  ///< The leaver's record stays as it was, so its keys sign and its stock stays open.
   std::function<void(v1::CertificateRecord&)> spoil{};  ///< A correction also does this to its certificate.
   std::function<void(Books&)> distort{};  ///< Every event also does this to the certificates and lots that it writes.
 };
@@ -51,7 +53,7 @@ World conservation_world(std::uint64_t seed, TradeFocus focus) {
   return ledger::partial_world([&](v1::Genesis& genesis) {
     if (seed % 3 == 0) make_confidential(genesis);
     genesis.set_rules(seed % 5 == 4 ? 4 : kNewestRulesVersion);
-    if (focus == TradeFocus::kProduction && seed % 5 >= 3) genesis.set_rules(5);
+    if (focus != TradeFocus::kAllGoods && seed % 5 >= 3) genesis.set_rules(5);
     genesis.mutable_parameters()->set_written_quorum(kSupportersNeeded);
     genesis.clear_lots();
     for (const char* holder : {"BW", "EC", "IN", "AE", "ZA", "GH"})
@@ -89,8 +91,10 @@ class AbusedLedger {
   /// Plays the history up to its first breach.
   Breaches play() {
     accept(world_, root(suspect_), register_office(suspect_, "STOLEN"));
-    const int connection_at = random_.below(kMovesPerHistory);
-    const int merger_at = random_.below(kMovesPerHistory);
+    // These decisions need the votes of all founders.
+    const int moves_with_all = focus_ == TradeFocus::kDeparture ? kMovesPerHistory / 2 : kMovesPerHistory;
+    const int connection_at = random_.below(moves_with_all);
+    const int merger_at = random_.below(moves_with_all);
     for (int move = 0; move < kMovesPerHistory && oracle_.breaches().empty(); ++move) {
       world_.set_time(TimeMs{world_.now().value + 1});
       if (random_.one_in(25)) world_.advance_days(random_.pick<int>({2, 2, 2, 20, 35, 125}));
@@ -98,6 +102,8 @@ class AbusedLedger {
       if (move == kMovesPerHistory * 7 / 8) revoke_stolen_key();
       if (move == connection_at) connect();
       if (move == merger_at) merge();
+      if (focus_ == TradeFocus::kDeparture && move == kMovesPerHistory / 2) leave();
+      if (focus_ == TradeFocus::kDeparture && move == kMovesPerHistory * 3 / 4) come_back();
       if (move % kMovesPerMotion == kMovesPerMotion - 1) decide();
       make_move();
     }
@@ -132,7 +138,7 @@ class AbusedLedger {
     }
   }
   void upgrade() {
-    if (focus_ == TradeFocus::kProduction && rules_of(world_) == 5) put_goods_in_transit();
+    if (focus_ != TradeFocus::kAllGoods && rules_of(world_) == 5) put_goods_in_transit();
     send({root("EC"), event_from({{"action", "rules.begin"}, {"number", kNewestRulesVersion}})});
     world_.advance_days(1);
   }
@@ -149,13 +155,35 @@ class AbusedLedger {
       send({root(party), event_from({{"action", "participant.merge"}, {"code", "ZA"}, {"into", "EC"}})});
   }
 
+  void leave() {
+    leaver_ = random_.pick<std::string>({suspect_, "EC", "AE", "IN"});
+    const auto connected = record_or_empty<v1::ParticipantRecord>(world_, leaver_);
+    ledger::return_to_paper(world_, leaver_);
+    if (broken_.forgets_departure) world_.state().put("participant/" + leaver_, connected);
+  }
+  void come_back() {
+    const boost::json::object lot{{"lot", "BACK-" + leaver_}, {"origin", "RU"}, {"carats", "250.00"}};
+    if (!broken_.forgets_departure) ledger::reconnect(world_, leaver_, {{"stock", boost::json::array(1, lot)}});
+  }
+  void sign_by_motion(const v1::CorrectionRecord& correction) {
+    const boost::json::object event{{"action", "correct.sign"},
+                                    {"id", correction.id()},
+                                    {"envelope_id", to_hex(correction.envelope_id())},
+                                    {"motion", absl::StrCat("MO-SIGN-", world_.today())}};
+    if (!World(world_).submit(root(leaver_ == "BW" ? "EC" : "BW"), ledger::motion_for(world_, event)).accepted())
+      return;
+    send({ledger::adopt_without(world_, leaver_, event), event_from(event)});
+  }
+
   /// The suspect proposes and submits an event, with or without enough support.
   void decide() {
     const boost::json::object event = trade_.decision();
     send({root(suspect_), event_from(event)});
     if (!world_.submit(root(suspect_), ledger::motion_for(world_, event)).accepted()) return;
     const std::string id(event.at("motion").as_string());
-    if (!random_.one_in(4)) ledger::support_by_four(world_, id);
+    if (!random_.one_in(4))
+      for (const char* party : {"BW", "EC", "IN", "AE"})
+        send({root(party == leaver_ ? "CI" : party), event_from({{"action", "motion.support"}, {"id", id}})});
     world_.advance_days(10);
     send({root(suspect_), ledger::close_as(id, "adopted")});
     send({root(suspect_), event_from(event)});
@@ -185,6 +213,9 @@ class AbusedLedger {
     const v1::CorrectionRecord correction =
         corrections.at(random_.one_in(4) ? random_.pick(proposed_) : pending_.back());
     pending_.pop_back();
+    if (!leaver_.empty() && std::ranges::count(correction.missing(), "", &v1::MissingSignature::party) > 0 &&
+        random_.one_in(2))
+      sign_by_motion(correction);
     const Signer signer = abusing_key(correction.missing().empty()
                                           ? root(suspect_)
                                           : signer_for(correction.missing(random_.below(correction.missing_size()))));
@@ -239,6 +270,20 @@ class AbusedLedger {
     }
   }
 
+  void note_departure_cases(const v1::Event& event, const StateChanges& changes) {
+    Books changed;
+    changed.apply(changes);
+    const bool is_away = oracle_.books().participants.at(leaver_).unconnected();
+    for (const auto& [id, record] : changed.certificates) {
+      if (record.exporter() != leaver_ && record.importer() != leaver_) continue;
+      accepted_.insert(absl::StrCat(is_away ? "away, " : "back, ",
+                                    record.exporter() == leaver_ ? "export, " : "import, ",
+                                    std::string(event_name(event))));
+      if (is_away && record.has_declared_value()) accepted_.insert("away, confidential value");
+      if (is_away && std::ranges::count(in_transit_, id) > 0) accepted_.insert("away, in transit under version 5");
+    }
+  }
+
   void observe(const EnvelopePtr& envelope, StateChanges changes) {
     break_rules(changes);
     if (focus_ == TradeFocus::kProduction) count_cases(changes);
@@ -246,6 +291,7 @@ class AbusedLedger {
     const Signer signer{envelope->envelope().participant(), find_named_key(envelope->key().view())};
     oracle_.observe(signer, envelope, changes, world_.now(), has_corrections());
     accepted_.emplace(event_name(event));
+    if (!leaver_.empty()) note_departure_cases(event, changes);
     absl::StrAppend(&log_, format_date(world_.today()), " ", signer.party, " ", signer.public_key().hex().substr(0, 4),
                     " ", std::string(event_name(event)));
     for (const auto& [key, value] : changes) {
@@ -267,6 +313,7 @@ class AbusedLedger {
   World world_;
   ConservationOracle oracle_;
   RandomTrade trade_;
+  std::string leaver_;  ///< The participant that has returned to paper, even if it is back.
   std::vector<std::string> proposed_;
   std::vector<std::string> pending_;  ///< The corrections that await an attempt to sign them.
   std::set<std::string> accepted_;
@@ -331,6 +378,20 @@ TEST(Conservation, HoldsForMixedAndForgottenProduction) {
   for (const auto& [name, count] : counts) RecordProperty(name, count);
 }
 
+TEST(Conservation, HoldsWhenGovernmentLeavesAndReturns) {
+  std::set<std::string> seen;
+  for (std::uint64_t seed = 0; seed < (is_full_run() ? 600U : 30U); ++seed) {
+    AbusedLedger history(seed, seed % 7 == 0 ? Abuser::kParty : Abuser::kEverybody, {}, TradeFocus::kDeparture);
+    EXPECT_EQ(history.play(), Breaches()) << "seed " << seed << "\n" << history.log();
+    seen.merge(history.coverage());
+  }
+  for (const char* name :
+       {"away, export, cert.record", "away, export, receipt.confirm", "away, export, correct.sign",
+        "away, import, receipt.record", "away, import, correct.sign", "back, export, cert.issue",
+        "back, import, receipt.confirm", "away, confidential value", "away, in transit under version 5"})
+    EXPECT_TRUE(seen.contains(name)) << name;
+}
+
 bool oracle_finds(const char* property, Abuser abuser, const BrokenRules& broken, const char* fault = "",
                   TradeFocus focus = TradeFocus::kAllGoods) {
   constexpr std::uint64_t kBrokenSeedsMax = 100;
@@ -391,6 +452,12 @@ TEST(ConservationWithBrokenRules, FaultyProductionIsFound) {
   finds("expert", "its dates", {.waived_role = v1::SIGNER_ROLE_EXPERT});
   finds("parts", "contradicts", {.spoil = [](auto& record) { record.clear_mined_centicarats(); }});
   finds("parts", "own origin", {.spoil = [](auto& record) { record.clear_mined_origin(); }});
+}
+
+TEST(ConservationWithBrokenRules, ForgottenDepartureIsFound) {
+  for (const char* property : {"suspension", "closed stock"})
+    EXPECT_TRUE(oracle_finds(property, Abuser::kEverybody, {.forgets_departure = true}, "", TradeFocus::kDeparture))
+        << property;
 }
 
 TEST(ConservationWithBrokenRules, LostDeclarationIsFound) {

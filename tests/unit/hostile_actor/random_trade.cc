@@ -106,9 +106,14 @@ Move RandomTrade::new_certificate() {
   if (books_.certificates.contains(current_) && random_.one_in(2)) {
     exporter = books_.certificates.at(current_).importer();
     importer = books_.certificates.at(current_).exporter();
+    if (focus_ == TradeFocus::kDeparture && books_.participants.at(importer).unconnected())
+      std::swap(exporter, importer);
   }
-  if (exporter == "NA" || (exporter == "AO" && (books_.participants.at("AO").unconnected() || random_.one_in(2)))) {
-    const std::string number = certificate_number(exporter, random_.pick<unsigned>({0, 1, 2, 12'345'678}));
+  if (books_.participants.at(exporter).unconnected() || (exporter == "AO" && random_.one_in(2))) {
+    std::string number = certificate_number(exporter, random_.pick<unsigned>({0, 1, 2, 12'345'678}));
+    // A participant that returned to paper can have the same certificate on the ledger.
+    if (focus_ == TradeFocus::kDeparture && current_.size() == number.size() && current_.starts_with(exporter))
+      number = current_;
     current_ = absl::StrCat(number, "-", importer);
     const int issued = world_.today() - random_.pick<int>({3, 3, 40, 100});
     boost::json::object fields{
@@ -465,9 +470,12 @@ Move RandomTrade::correction() {
   if (random_.one_in(8)) return mine_correction();
   const v1::CertificateRecord& record = any_certificate();
   const std::string& id = record.number();
-  const Signer author = office_key(books_.acting(record.history(0).by()));
+  const auto office_of = [&](const std::string& party) {
+    return office_for(party, party == record.exporter() ? record.importer() : record.exporter());
+  };
+  const Signer author = office_of(record.history(0).by());
   const v1::HistoryLine* step = latest_step_line(record);
-  const Signer latest = step == nullptr ? author : office_key(books_.acting(step->by()));
+  const Signer latest = step == nullptr ? author : office_of(step->by());
   if (step != nullptr && random_.one_in(3)) return {latest, undo_step(world_, id, step_name(*step))};
   if (is_in_focus(record) && random_.one_in(2)) return {author, amendment(record)};
   const std::int64_t weight = near(record.weight_centicarats());

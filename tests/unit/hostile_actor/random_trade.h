@@ -19,6 +19,7 @@ struct Move {
 enum class TradeFocus : std::uint8_t {
   kAllGoods,
   kProduction,  ///< Most certificates are for production, which is often mixed with imports or entered late.
+  kDeparture,   ///< A participant returns to paper, and comes back.
 };
 
 class RandomTrade {

@@ -1,5 +1,5 @@
 // Tests the default deadline of a motion.
-#include "node/guidance/motion_deadline.h"
+#include "node/prepare/motion_deadline.h"
 
 #include <gtest/gtest.h>
 
@@ -22,7 +22,9 @@ TEST(DefaultMotionDeadline, GivesAReservedMatterTheFullTimeAndEndsDuringItsMeeti
   v1::Event event;
   event.mutable_measure_impose()->set_kind(v1::MEASURE_KIND_REMOVAL);
   const auto deadline = [&](const std::string& id, std::uint32_t rules, std::string_view now) {
-    return format_time(guidance::default_motion_deadline(state, event, id, rules, parse_time(now).value()));
+    network.mutable_rules()->set_number(rules);
+    state.put("network", network);
+    return format_time(prepare::default_motion_deadline(state, event, id, "BW", parse_time(now).value()));
   };
   EXPECT_EQ(deadline("", 4, "2027-01-01T00:00:00Z"), "2027-01-11T01:00:00Z");
   EXPECT_EQ(deadline("P", 4, "2027-01-01T00:00:00Z"), "2027-02-20T10:00:00Z");

@@ -52,9 +52,11 @@ int date_of(int stated_day, std::int64_t entered_ms) {
 }
 
 /// Uses only the importer's key if it always had one, so that a redirected value must have been encrypted again.
-void decrypt(v1::CertificateRecord& record) {
+void decrypt(const test::World& world, v1::CertificateRecord& record) {
   static std::map<std::string, Keyring> keyrings;
-  const bool used_paper = record.importer() == kJoiner || record.importer() == "NA";
+  const bool used_paper = record.importer() == kJoiner || record.importer() == "NA" ||
+                          (record.declared_value().importer_box().empty() &&
+                           test::record_or_empty<v1::ParticipantRecord>(world, record.importer()).unconnected());
   const std::string& reader = used_paper ? record.exporter() : record.importer();
   if (!keyrings.contains(reader))
     keyrings.emplace(reader, Keyring(test::world_chain_id())).first->second.add_key(test::viewing_key_of(reader));
@@ -62,7 +64,7 @@ void decrypt(v1::CertificateRecord& record) {
 }
 
 Item read_certificate(const test::World& world, v1::CertificateRecord record) {
-  if (record.has_declared_value()) decrypt(record);
+  if (record.has_declared_value()) decrypt(world, record);
   const bool is_recorded = !record.printed_number().empty();
   Item item;
   item.state = v1::CertificateState_Name(record.state()).substr(std::string_view("CERTIFICATE_STATE_").size());

@@ -76,6 +76,18 @@ void Offices::upgrade() {
   test::must(send(test::root("EC"), ledger::event_from({{"action", "rules.begin"}, {"number", setting_.rules}})));
 }
 
+void Offices::return_to_paper(const std::string& party) {
+  begin_day(world_.today() + 1);
+  ledger::return_to_paper(recording_world(), party);
+  absl::StrAppend(&log_, world_.today(), " ", party, " has returned to paper\n");
+  has_leaver_ = true;
+}
+
+void Offices::reconnect(const std::string& party) {
+  ledger::reconnect(recording_world(), party);
+  absl::StrAppend(&log_, world_.today(), " ", party, " is back\n");
+}
+
 bool Offices::is_connected(const std::string& party) const {
   return !test::record_or_empty<v1::ParticipantRecord>(world_, party).unconnected();
 }
@@ -107,9 +119,14 @@ bool Offices::decide(const std::string& proposer, const v1::Event& event) {
   motion.set_event(serialize_canonical(event));
   if (!send(test::root(proposer), make_event(motion))) return false;
   for (const char* party : {"BW", "EC", "IN", "AE", "ZA"})
-    send(test::root(party), test::with(v1::MotionSupport(), {{"id", motion.id()}}));
+    send(test::root(is_connected(party) ? party : "CI"), test::with(v1::MotionSupport(), {{"id", motion.id()}}));
   world_.set_time(TimeMs{motion.closes_ms()});
   return send(test::root(proposer), ledger::close_as(motion.id(), "adopted")) && send(test::root(proposer), event);
+}
+
+bool Offices::sign_by_motion(const v1::CorrectionRecord& correction) {
+  return decide(correction.participant(),
+                test::with(test::sign_correction(correction), {{"motion", absl::StrCat("MO-", world_.today())}}));
 }
 
 bool Offices::collect_signatures(const std::string& key) {
@@ -120,7 +137,8 @@ bool Offices::collect_signatures(const std::string& key) {
     test::Signer signer = test::office_key(missing.party());
     if (missing.role() == v1::SIGNER_ROLE_SECOND_KEY) signer = test::root(missing.party());
     if (missing.role() == v1::SIGNER_ROLE_EXPERT) signer = test::observer(missing.party());
-    if (!send(signer, test::sign_correction(correction))) break;
+    const bool needs_motion = has_leaver_ && missing.party().empty();
+    if (!(needs_motion ? sign_by_motion(correction) : send(signer, test::sign_correction(correction)))) break;
   }
   return false;
 }

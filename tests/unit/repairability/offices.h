@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "kimberlite/v1/corrections.pb.h"
 #include "proto/rules_features.h"
 #include "tests/unit/repairability/parcels.h"
 #include "tests/world/ledger.h"
@@ -38,6 +39,9 @@ class Offices {
   /// Advances the ledger's clock to this date, unless it is there already.
   void begin_day(int day);
   void upgrade();
+  /// Lets the others list the participant as on paper. Motions then sign corrections for it.
+  void return_to_paper(const std::string& party);
+  void reconnect(const std::string& party);
   /// Enters a fact with its ordinary event, and returns true if that is accepted.
   bool enter(const Fact& fact);
   /// Submits an event. If it is a correction, everybody whose signature it needs signs. Returns true if it took effect.
@@ -62,6 +66,7 @@ class Offices {
   test::World& recording_world();
   bool send(const test::Signer& signer, const v1::Event& event);
   bool collect_signatures(const std::string& key);
+  bool sign_by_motion(const v1::CorrectionRecord& correction);
 
   Setting founded_;
   Fact wrong_lot_;
@@ -69,6 +74,7 @@ class Offices {
   test::World world_;
   std::vector<AcceptedEnvelope> accepted_;
   std::string log_;
+  bool has_leaver_{};
 };
 
 }  // namespace kimberlite::repairability

@@ -41,7 +41,8 @@ class RecordRepair {
     const v1::CertificateRecord record = certificate();
     const v1::HistoryLine* line = test::latest_step_line(record);
     if (line == nullptr) return false;
-    return offices_.submit(test::office_key(line->by()),
+    const std::string& other = line->by() == record.exporter() ? record.importer() : record.exporter();
+    return offices_.submit(test::office_key(offices_.is_connected(line->by()) ? line->by() : other),
                            offices_.can_correct() ? test::undo_step(offices_.world(), id_, test::step_name(*line))
                                                   : plain_event("receipt.withdraw", id_));
   }

@@ -7,9 +7,11 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <ranges>
 #include <set>
 #include <stdexcept>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -153,6 +155,84 @@ TEST(Repairability, MixedAndForgottenProduction) {
   for (const auto& [name, count] : counts) {
     EXPECT_GT(count, 0) << name;
     RecordProperty(name, count);
+  }
+}
+
+/// Returns true if the party did more in these envelopes than a motion can do for it, which is to sign and to undo.
+bool needs_own_word(const Offices& repaired, std::size_t first, const std::string& party) {
+  return std::ranges::any_of(repaired.accepted() | std::views::drop(first), [&](const AcceptedEnvelope& entry) {
+    const std::string_view name = event_name(entry.envelope->envelope().events(0));
+    return entry.envelope->envelope().participant() == party && name != "correct.sign" && name != "correct.undo";
+  });
+}
+
+/// Returns true if the repair takes carats from the party's stock, which closes when it leaves.
+bool takes_stock_of(const Offices& repaired, std::size_t first, const std::string& party) {
+  test::Books books;
+  books.apply(ledger::genesis_state(test::document_of(repaired.genesis())));
+  for (std::size_t index = 0; index < repaired.accepted().size(); ++index) {
+    test::Books changed;
+    changed.apply(*repaired.accepted()[index].changes);
+    const auto takes = [&](const auto& earlier, const auto& records, auto holder) {
+      return std::ranges::any_of(records, [&](const auto& entry) {
+        const auto& [id, record] = entry;
+        return index >= first && (record.*holder)() == party && earlier.contains(id) &&
+               (record.drawn_centicarats() > earlier.at(id).drawn_centicarats() ||
+                record.written_off_centicarats() > earlier.at(id).written_off_centicarats());
+      });
+    };
+    if (takes(books.lots, changed.lots, &v1::LotRecord::holder) ||
+        takes(books.certificates, changed.certificates, &v1::CertificateRecord::importer))
+      return true;
+    books.apply(*repaired.accepted()[index].changes);
+  }
+  return false;
+}
+
+/// Lets a side of the wrong certificate return to paper before the repair. Whatever the offices could have repaired
+/// without its stock, they must repair once it is back. If they needed only its signature, they need not wait for it.
+void repair_after_departure(const Setting& setting, const Mistake& mistake, std::map<std::string, int>& counts) {
+  Stories stories(setting, mistake);
+  const Story story = stories.next();
+  const Fact paper = read_item(story.offices.world(), story.wrong_id).first;
+  Offices together = story.offices;
+  if (test::RandomSource random(1); !repair(together, story.truth, random).empty()) return;
+  const std::size_t first = story.offices.accepted().size();
+  for (const std::string& leaver : {paper.exporter, paper.importer}) {
+    if (leaver.empty() || leaver == kJoiner || leaver == "NA" || takes_stock_of(together, first, leaver)) continue;
+    Offices offices = story.offices;
+    offices.return_to_paper(leaver);
+    // Nobody can enter anything between two sides on paper. One side alone closes a certificate for both.
+    const bool waits = needs_own_word(together, first, leaver) ||
+                       !offices.is_connected(leaver == paper.exporter ? paper.importer : paper.exporter) ||
+                       together.log().find("cert.close", story.offices.log().size()) != std::string::npos;
+    if (waits) offices.reconnect(leaver);
+    test::RandomSource random(1);
+    std::string attempts;
+    for (const auto& [id, log] : repair(offices, story.truth, random)) absl::StrAppend(&attempts, "## ", id, " ", log);
+    EXPECT_EQ(differences(offices.world(), story.truth), "") << mistake.name << "\n" << offices.log() << attempts;
+    test::Books books;
+    books.apply(offices.world().state().records());
+    EXPECT_EQ(test::check_balances(books), test::Breaches()) << mistake.name;
+    const bool has_motion = offices.log().find("motion.open", story.offices.log().size()) != std::string::npos;
+    ++counts[absl::StrCat(waits ? "back" : "away", has_motion ? ", by motion" : ", without a motion")];
+  }
+}
+
+TEST(Repairability, MistakesThatOutlastADeparture) {
+  const std::vector<Setting> settings{{.rules = kNewestRulesVersion},
+                                      {.rules = 5, .upgrades = true},
+                                      {.rules = kNewestRulesVersion},
+                                      {.rules = 5, .is_confidential = true, .upgrades = true}};
+  std::map<std::string, int> counts;
+  std::size_t turn = 0;
+  for (const Mistake& mistake : all_mistakes())
+    for (std::size_t round = 0; round < (test::is_full_run() ? settings.size() : 1); ++round)
+      if (const Setting& setting = settings[turn++ % settings.size()]; can_happen(setting, mistake))
+        repair_after_departure(setting, mistake, counts);
+  for (const char* name : {"away, by motion", "away, without a motion", "back, by motion", "back, without a motion"}) {
+    EXPECT_GT(counts[name], 0) << name;
+    RecordProperty(name, counts[name]);
   }
 }
 

@@ -103,4 +103,50 @@ void connect(test::World& world, const std::string& code, const boost::json::obj
   test::accept(world, test::root("BW"), proposed_in(world, "MO-JOIN-" + code));
 }
 
+boost::json::object listing_of(const test::World& world, const std::string& code) {
+  const boost::json::object entry{{"code", code}, {"name", code}, {"member_states", 1}, {"role", "trader"}};
+  return {{"action", "participant.add_unconnected"},
+          {"participants", boost::json::array(1, entry)},
+          {"decision", "back on paper"},
+          {"motion", "MO-PAPER-" + std::to_string(world.today())}};
+}
+
+boost::json::object readmission_of(const test::World& world, const std::string& code, const boost::json::object& more) {
+  boost::json::object admission = more;
+  admission.insert({{"action", "participant.admit"},
+                    {"code", code},
+                    {"name", code},
+                    {"member_states", 1},
+                    {"role", "trader"},
+                    {"decision", "back on the ledger"},
+                    {"motion", "MO-BACK-" + code + "-" + std::to_string(world.today())},
+                    {"root_key", test::root(code).public_key().hex()}});
+  return admission;
+}
+
+test::Signer adopt_without(test::World& world, const std::string& absent, const boost::json::object& event, int days) {
+  const std::string id(event.at("motion").as_string());
+  const auto can_open = [&](const char* code) {
+    return code != absent && !record_in<v1::ParticipantRecord>(world, code).unconnected();
+  };
+  test::Signer opener = test::root(can_open("BW") ? "BW" : can_open("EC") ? "EC" : "IN");
+  test::accept(world, opener, motion_for(world, event, days));
+  for (const char* code : {"BW", "EC", "IN", "AE", "ZA", "CI", "GH"})
+    if (code != absent) world.submit(test::root(code), event_from({{"action", "motion.support"}, {"id", id}}));
+  world.advance_days(days);
+  test::accept(world, opener, close_as(id, "adopted"));
+  return opener;
+}
+
+void return_to_paper(test::World& world, const std::string& code) {
+  const boost::json::object listing = listing_of(world, code);
+  test::accept(world, adopt_without(world, code, listing, 24), event_from(listing));
+}
+
+void reconnect(test::World& world, const std::string& code, const boost::json::object& more) {
+  const boost::json::object admission = readmission_of(world, code, more);
+  adopt_without(world, code, admission);
+  test::accept(world, test::root(code), proposed_in(world, std::string(admission.at("motion").as_string())));
+}
+
 }  // namespace kimberlite::ledger

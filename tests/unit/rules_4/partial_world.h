@@ -31,4 +31,17 @@ v1::Event confirm_alone(const std::string& id, const std::string& importer, std:
 /// Connects a listed participant by motion, which takes ten days. `more` adds fields to its admission.
 void connect(test::World& world, const std::string& code, const boost::json::object& more = {});
 
+/// Returns the JSON of the event that lists a participant as not connected. Its motion's id ends with the date.
+boost::json::object listing_of(const test::World& world, const std::string& code);
+/// Returns the JSON of the admission with which a participant comes back from paper. `more` adds or replaces fields.
+boost::json::object readmission_of(const test::World& world, const std::string& code,
+                                   const boost::json::object& more = {});
+/// Lets all who can, except `absent`, adopt a motion for the event in `days`. Returns the one that opened it.
+test::Signer adopt_without(test::World& world, const std::string& absent, const boost::json::object& event,
+                           int days = 10);
+/// Lets the others list a silent participant as not connected, which takes 24 days.
+void return_to_paper(test::World& world, const std::string& code);
+/// Lets a participant that returned to paper connect again, which takes ten days.
+void reconnect(test::World& world, const std::string& code, const boost::json::object& more = {});
+
 }  // namespace kimberlite::ledger

@@ -78,6 +78,9 @@ export const anomalyTexts = {
   odd_lost_origin_carats:
       '{value} carats of an embargoed or banned origin left the stock or lost that origin, without a ' +
       'second government’s signature. See {first}.',
+  odd_undeclared_origin_carats:
+      '{value} carats of the embargoed or banned origin {first} were in stock when this participant returned to ' +
+      'paper, and were not declared when it connected again.',
   odd_banned_write_off_carats:
       '{value} carats of {first} were written off as processed. Another participant bans their origin.',
   odd_differing_weights_group: 'Declared and received weights differ',

@@ -61,7 +61,7 @@ export const evidenceTexts = {
   evidence_node_check: 'This server’s check (without proof)',
   evidence_reserved_unusable: 'The file is unaltered, but the certificate is no longer valid for a shipment',
   evidence_reserved_conditions: 'The file is unaltered, but the certificate needs a further check',
-  evidence_reserved_not_issued: 'The file shows that this certificate had not been issued',
+  evidence_reserved_not_issued: 'The file shows that this certificate had not been issued on the ledger',
   evidence_reserved_inconclusive: 'The file does not show whether this certificate exists',
   evidence_reserved_absent: 'The file shows that this record did not exist',
 
@@ -72,7 +72,8 @@ export const evidenceTexts = {
   evidence_caveat_amended:
       'The certificate was amended. Release the goods only if the printed copy shows revision {detail}.',
   evidence_caveat_not_issued:
-      'The ledger did not have this record: {record}. If a shipment is presented with it, hold the goods.',
+      'The ledger did not have this record: {record}. If a shipment is presented with it, hold the goods and check ' +
+      'the number online. The exporter may have returned to paper, which this file cannot show.',
   evidence_caveat_absent: 'The ledger did not have this record: {record}',
   evidence_caveat_other_spelling: 'The ledger may have this number as {detail}.',
   evidence_caveat_not_recorded: 'No importer had recorded {detail} from paper.',

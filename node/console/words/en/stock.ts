@@ -9,6 +9,7 @@ export const stockTexts = {
   stock_received_all: 'Received, including declared stock',
   stock_reexported: 'Re-exported',
   stock_written_off: 'Polished or written off',
+  stock_closed: 'Closed on returning to paper',
   stock_remaining: 'Remaining',
   stock_remaining_most: 'Remaining, at most',
   stock_in_carats: '{label} (ct)',

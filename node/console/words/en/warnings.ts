@@ -202,6 +202,30 @@ export const warningTexts = {
   doubt_last_key:
       'This is the company’s only valid key. If you revoke it, the company cannot sign in until it has a new key. ' +
       'Until then, new certificates that name the company are refused.',
+  doubt_leaving:
+      'This returns {participant} to paper. Its keys are suspended, and only its own root key can connect it again. ' +
+      'It keeps its copy of the ledger, with every price that it can read now.',
+  doubt_leaving_seat:
+      'The validator of {participant} must stay until another one has joined, and receives every new block until ' +
+      'then. If it is switched off, one more failure stops the network.',
+  doubt_leaving_margin:
+      'The validator of {participant} leaves. Validators that remain: {validators}. Failures that the network then ' +
+      'survives: {faulty}.',
+  doubt_leaving_shipments:
+      'Its partners must finish the open shipments. From {participant}: {exports}. To {participant}: {imports}.',
+  doubt_leaving_unshipped:
+      'Certificates that {participant} has issued but not shipped: {certificates}. Unless it ships or voids them ' +
+      'first, their importers must record them again from paper.',
+  doubt_leaving_stock:
+      'The stock of {participant} closes for good: {carats} ct. By origin: {list}. If it connects again, it declares ' +
+      'its stock afresh.',
+  doubt_leaving_totals: '{participant} has not proven its dollar totals of {list}. It cannot prove them after it has left.',
+  doubt_returning_stock:
+      'Compare the carats that closed when {participant} left with those that it declares now. By origin, closed / ' +
+      'declared: {list}. Ask what became of any restricted origin that has gone.',
+  doubt_departure_unchecked:
+      'The shipments, stock and totals of {participant} were not all checked, because the node’s tables are ' +
+      'unavailable to you.',
   doubt_member_states: 'The number of member states of {participant} changes from {before} to {after}.',
   doubt_address_used: 'The node of {participant} already has the address {address}. Each node needs its own address.',
   doubt_no_proof:
