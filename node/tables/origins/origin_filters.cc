@@ -19,9 +19,13 @@ constexpr std::string_view kOtherTablesOfGoods[] = {"corrections", "event_cert_i
 constexpr std::string_view kColumnsOfOrigins[] = {"origin",       "origins",       "before_origin", "before_origins",
                                                   "after_origin", "after_origins", "mined_origin"};
 /// These tables have a row for each declared origin, in the column `value` or `origin`.
-constexpr std::string_view kTablesByOrigin[] = {
-    "certificates_origins", "event_cert_issue_origins", "event_participant_admit_stock_origins", "lots_origins",
-    "stock_totals",         "write_offs_origins"};
+constexpr std::string_view kTablesByOrigin[] = {"certificates_origins",
+                                                "event_cert_issue_origins",
+                                                "event_participant_admit_stock_origins",
+                                                "lots_origins",
+                                                "stock_totals",
+                                                "closed_stock",
+                                                "write_offs_origins"};
 
 bool names_one_of(const auto& names, std::string_view name) {
   return std::ranges::find(names, name) != std::end(names);

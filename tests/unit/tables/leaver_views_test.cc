@@ -76,8 +76,8 @@ TEST_F(LeaverViews, PartnersGetOnlyTheTasksThatTheyCanDo) {
   accept(world_, office_key("AE"), ship("AE-0000002"), ship("AE-0000003"));
   accept(world_, office_key("EC"), refuse("AE-0000003"), technical_issue("AE-0000003", "EC-T000001"));
   ledger::return_to_paper(world_, "AE");
-  EXPECT_EQ(tasks(), (Lines{"EC to_arrive AE-0000002", "EC on_its_way_back AE-0000003",
-                            "BW confirmation_to_request BW-0000002"}));
+  EXPECT_EQ(tasks(),
+            (Lines{"EC to_arrive AE-0000002", "EC to_take_back AE-0000003", "BW confirmation_to_request BW-0000002"}));
 }
 
 TEST_F(LeaverViews, ItsProposalsLapseAndOthersNeedAMotion) {
@@ -88,7 +88,7 @@ TEST_F(LeaverViews, ItsProposalsLapseAndOthersNeedAMotion) {
   accept(world_, office_key("BW"), amend_certificate(world_, kNumber, {{"usd", "5.00"}}));
   EXPECT_EQ(tasks(), (Lines{"EC correction_to_sign AE-0000001-C1", "AE correction_to_sign BW-0000001-C1"}));
   ledger::return_to_paper(world_, "AE");
-  EXPECT_EQ(tasks(), Lines{"BW correction_needs_motion BW-0000001-C1"});
+  EXPECT_EQ(tasks(), (Lines{"AE correction_lapsed AE-0000001-C1", "BW correction_needs_motion BW-0000001-C1"}));
 }
 
 TEST_F(LeaverViews, OnlyTheQuartersOfItsAbsenceArePartial) {

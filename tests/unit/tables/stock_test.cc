@@ -110,7 +110,7 @@ TEST_F(StockTest, APageOrATotalDoesNotReadTheOtherLots) {
   constexpr int kLots = 2'000;
   run(absl::StrCat("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ", kLots,
                    ") INSERT INTO stock_lots SELECT 'IN', 'L-' || i, 'BW', 'BW', '2007-01-01', 1, 'BW', 'exporter', 0, "
-                   "'T-3', 0, '2007-01-01', NULL, 0, 0 FROM n"));
+                   "'T-3', 0, '2007-01-01', NULL, 0, 0, NULL FROM n"));
   for (const char* target :
        {"stock?participant=IN&order=since&limit=6", "stock?participant=IN&owner=T-1&order=since&limit=6",
         "stock?participant=IN&text=,BW&order=since&limit=6", "stock?participant=IN&source=L-999",

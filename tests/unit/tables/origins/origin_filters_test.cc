@@ -35,9 +35,14 @@ TEST_F(OriginFilterTest, MinedInIncludesMixedGoods) {
 }
 
 TEST_F(OriginFilterTest, EveryColumnOfOriginsNamesWhatItOmits) {
-  // Bans are not goods, and the other two tables have a row for each origin.
-  const std::set<std::string> exempt{"bans",           "event_ban_amend", "event_ban_impose",
-                                     "event_ban_lift", "stock_totals",    "event_participant_admit_stock_origins"};
+  // Bans are not goods, and the other tables have a row for each origin.
+  const std::set<std::string> exempt{"bans",
+                                     "event_ban_amend",
+                                     "event_ban_impose",
+                                     "event_ban_lift",
+                                     "stock_totals",
+                                     "closed_stock",
+                                     "event_participant_admit_stock_origins"};
   Database database = Database::open(ledger_.file(), Database::Mode::kRead).value();
   const auto omits = [&](const std::string& target) {
     const auto result = run_query(database, parse_query(target).value());
@@ -54,7 +59,7 @@ TEST_F(OriginFilterTest, EveryColumnOfOriginsNamesWhatItOmits) {
     if (!has_mined_in(table)) continue;
     EXPECT_EQ(omits(table + "?mined_in=ZW"), "undeclared") << table;
   }
-  for (const char* target : {"stock_totals?origin=ZW", "certificates_origins?value=ZW"})
+  for (const char* target : {"stock_totals?origin=ZW", "closed_stock?origin=ZW", "certificates_origins?value=ZW"})
     EXPECT_EQ(omits(target), "undeclared") << target;
   for (const char* target :
        {"stock_totals?origin=all", "parcels?sums=origins", "bans?origin=ZW", "origin_flows?origin=ZW"})
