@@ -97,7 +97,11 @@ std::string next_step_after(EventSession& session, const SubmittedEvent& submiss
   };
   const std::string_view action = submission.action();
   std::string text = read(from_ledger).value_or(next_step(action));
-  if (const std::string& admitted = submission.event.participant_admit().code(); session.values && !admitted.empty())
+  const std::string& admitted = submission.event.participant_admit().code();
+  const auto has_viewing_key = [&](const StateReader& state) {
+    return state.get("viewing-key/" + admitted).has_value();
+  };
+  if (session.values && !admitted.empty() && !read(has_viewing_key).value_or(false))
     text += (text.empty() ? "Next: " : "\nNext: ") + admitted +
             " registers its viewing key, without which it cannot issue or confirm certificates (kimberlite key "
             "rotate-viewing --as " +

@@ -92,9 +92,9 @@ RemoteState genesis_records(const GenesisDocument& genesis) {
 
 const v1::CertificateRecord* obvious_record(const std::vector<v1::CertificateRecord>& records) {
   if (records.empty()) return nullptr;
-  if (records.size() == 1 || !is_recorded_id(records.front().number())) return &records.front();
   const auto is_in_use = [](const auto& record) { return record.state() != v1::CERTIFICATE_STATE_VOIDED; };
-  return std::ranges::count_if(records, is_in_use) == 1 ? &*std::ranges::find_if(records, is_in_use) : nullptr;
+  if (std::ranges::count_if(records, is_in_use) == 1) return &*std::ranges::find_if(records, is_in_use);
+  return records.size() == 1 || !is_recorded_id(records.front().number()) ? &records.front() : nullptr;
 }
 
 Error ambiguous_number(const std::string& number, const std::vector<v1::CertificateRecord>& records) {

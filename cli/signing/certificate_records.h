@@ -33,8 +33,8 @@ Result<void> prefetch_certificate(NodeClient& node, const std::string& number);
 Result<void> prefetch_draft(NodeClient& node, const std::string& number, const std::string& exporter,
                             const std::string& importer);
 
-/// Returns the record that a reader means by the name for which certificates_named() returned `records`: the issued
-/// certificate, the only record, or the only one that is not voided. Otherwise returns null.
+/// Returns the record that a reader means by the name for which certificates_named() returned `records`: the only
+/// one that is not voided, or else the issued certificate or the only record. Otherwise returns null.
 const v1::CertificateRecord* obvious_record(const std::vector<v1::CertificateRecord>& records);
 
 /// Returns the BAD_REQUEST error that asks the user to choose among `records`.

@@ -56,6 +56,11 @@ inline std::string join_causes(std::string_view first, std::string_view second) 
   return concat({first, first.empty() || second.empty() ? "" : "; ", second});
 }
 
+/// Why a certificate that a leaver never shipped is voided. `id` names the record of its paper.
+inline std::string received_as(std::string_view id) {
+  return concat({"the goods were received as ", id});
+}
+
 /// The decision that ends a measure when its participant recovers its root key.
 inline std::string root_key_replaced() {
   return "the root key was replaced";

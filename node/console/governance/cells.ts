@@ -32,7 +32,7 @@ const tones: [Tone, string[]][] = [
     'attention',
     [
       'monitored_export', 'partial_export', 'raised', 'asked', 'unconfirmed', 'awaits approval', 'more_work', 'partly',
-      'not_consistent'
+      'not_consistent', 'suspended'
     ]
   ],
   [

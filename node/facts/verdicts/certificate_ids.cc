@@ -80,10 +80,9 @@ std::vector<std::string> matching_ids(const ledger::Context& context, const std:
 
   const auto issued = filter.only_recorded ? std::nullopt : context.transaction.find<v1::CertificateRecord>(issued_id);
   if (issued && ledger::is_in_use(*issued)) {
-    // The importer goes on with its own record of a certificate that the exporter left unfinished.
+    // The importer goes on with its own record of a certificate that a leaver never shipped.
     const bool is_superseded =
-        !own.empty() && issued->received_ms() == 0 &&
-        ledger::precedes_return_to_paper(context, issued->exporter(), TimeMs{issued->issued_ms()});
+        !own.empty() && issued->shipped_ms() == 0 && ledger::is_leaver(context, issued->exporter());
     if ((is_own(issued->importer()) && !is_superseded) || is_own(issued->exporter())) return {issued_id};
     in_use.insert(in_use.begin(), issued_id);
   }

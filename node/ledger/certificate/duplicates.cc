@@ -12,31 +12,6 @@
 #include "node/ledger/state_key.h"
 
 namespace kimberlite::ledger {
-namespace {
-
-std::vector<v1::CertificateRecord> twins_of(const Context& context, const v1::CertificateRecord& certificate) {
-  if (!has_returned_to_paper_before(context, certificate.exporter())) return {};
-  const bool is_recorded = !certificate.printed_number().empty();
-  std::vector<v1::CertificateRecord> twins =
-      certificates_in_use(context, is_recorded ? certificate.printed_number() : certificate.number());
-  std::erase_if(twins,
-                [&](const v1::CertificateRecord& other) { return other.printed_number().empty() != is_recorded; });
-  return twins;
-}
-
-/// Returns true if the only certificates with a number are twins, and their importer has received the one from paper.
-/// The exporter cannot settle that doubt, and the importer can never receive the other one.
-bool are_received_twins(const Context& context, const std::vector<v1::CertificateRecord>& in_use) {
-  if (in_use.size() != 2) return false;
-  const bool is_first_recorded = !in_use.front().printed_number().empty();
-  const v1::CertificateRecord& record = is_first_recorded ? in_use.front() : in_use.back();
-  const v1::CertificateRecord& issued = is_first_recorded ? in_use.back() : in_use.front();
-  return issued.printed_number().empty() && issued.received_ms() == 0 && record.received_ms() != 0 &&
-         record.importer() == issued.importer() &&
-         precedes_return_to_paper(context, issued.exporter(), TimeMs{issued.issued_ms()});
-}
-
-}  // namespace
 
 bool is_in_use(const v1::CertificateRecord& certificate) {
   return certificate.state() != v1::CERTIFICATE_STATE_VOIDED && certificate.state() != v1::CERTIFICATE_STATE_EXPIRED;
@@ -63,10 +38,9 @@ void update_duplicate_flags(Context& context, const std::string& number) {
     return;
   std::vector<v1::CertificateRecord> in_use = certificates_in_use(context, number);
   const auto uncontested = std::ranges::count(in_use, false, &v1::CertificateRecord::has_contest);
-  const bool are_same_goods = are_received_twins(context, in_use);
   for (v1::CertificateRecord& certificate : in_use) {
     const bool is_settled = certificate.vouched_by() != v1::VOUCHER_IMPORTER_ONLY && uncontested == 1;
-    const bool flag = in_use.size() > 1 && !is_settled && !are_same_goods;
+    const bool flag = in_use.size() > 1 && !is_settled;
     if (flag == certificate.presented_twice()) continue;
     // The flag changes without a history entry, so that other parties cannot fill the record.
     certificate.set_presented_twice(flag);
@@ -74,14 +48,29 @@ void update_duplicate_flags(Context& context, const std::string& number) {
   }
 }
 
+std::vector<v1::CertificateRecord> twins_of(const Context& context, const v1::CertificateRecord& certificate) {
+  if (!has_returned_to_paper_before(context, certificate.exporter())) return {};
+  const bool is_recorded = !certificate.printed_number().empty();
+  std::vector<v1::CertificateRecord> twins =
+      certificates_in_use(context, is_recorded ? certificate.printed_number() : certificate.number());
+  std::erase_if(twins,
+                [&](const v1::CertificateRecord& other) { return other.printed_number().empty() != is_recorded; });
+  return twins;
+}
+
 Result<void> require_origins_of_twin(const Context& context, const v1::CertificateRecord& record) {
-  for (const v1::CertificateRecord& issued : twins_of(context, record))
-    if (const OriginSet lacking = origins_of(issued).without(origins_of(record)); !lacking.empty())
+  if (!has_returned_to_paper_before(context, record.exporter())) return {};
+  for (const std::string& spelling : spellings_of(context, record.printed_number())) {
+    const auto issued = context.transaction.find<v1::CertificateRecord>(spelling);
+    // An importer that ends the certificate on the ledger must not lose its origins that way.
+    if (!issued || (!is_in_use(*issued) && issued->history().rbegin()->by() == issued->exporter())) continue;
+    if (const OriginSet lacking = origins_of(*issued).without(origins_of(record)); !lacking.empty())
       return fail(Reason::ORIGIN_NOT_PROVEN, "origins",
-                  concat({record.exporter(), " also issued ", issued.number(),
+                  concat({record.exporter(), " also issued ", spelling,
                           " on the ledger, with origins that this record lacks: ", lacking.to_string()}),
                   "Add them to the origins. If the paper describes other goods, do not release them, and report an "
                   "incident.");
+  }
   return {};
 }
 

@@ -27,6 +27,8 @@ Result<void> require_unissued(const Context& context, const std::string& number)
 // A participant that returns to paper can leave a certificate unfinished on the ledger, whose importer must then record
 // the paper. The two are twins, and cover the same goods.
 
+/// Returns the twins of a certificate or a record that are in use.
+std::vector<v1::CertificateRecord> twins_of(const Context& context, const v1::CertificateRecord& certificate);
 /// Fails with ORIGIN_NOT_PROVEN if a record from paper lacks an origin of its twin.
 Result<void> require_origins_of_twin(const Context& context, const v1::CertificateRecord& record);
 /// Fails with ALREADY_CONFIRMED if the signer's participant has received the certificate's twin.

@@ -35,8 +35,9 @@ Result<void> require_receivable(const Context& context, const v1::CertificateRec
                 concat({"the certificate is ", state_label(certificate.state()), " and has not been shipped"}),
                 is_leaver(context, certificate.exporter())
                     ? "Its exporter has returned to paper. If the goods have arrived, record the printed certificate "
-                      "(event cert.record), and confirm that record."
-                    : "The exporter must record the shipment first.");
+                      "(event cert.record) with a reason" +
+                          in_field("duplicate_cause") + ", and confirm that record."
+                    : Remedy("The exporter must record the shipment first."));
   // The schema also lists the confirmed states, in which the callers allow only a check or a correction.
   if (is_confirmed(certificate))
     return fail(Reason::WRONG_STATE, "number",

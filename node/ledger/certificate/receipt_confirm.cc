@@ -11,6 +11,7 @@
 #include "node/ledger/certificate/receipt.h"
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/trade_restrictions.h"
+#include "node/ledger/certificate/void_and_expire.h"
 #include "node/ledger/concat.h"
 #include "node/ledger/lookups/key_roles.h"
 #include "node/ledger/lookups/leavers.h"
@@ -20,7 +21,6 @@
 #include "node/ledger/stored_sentences.h"
 #include "node/ledger/values/encrypted_values.h"
 #include "proto/base/decimal.h"
-#include "proto/base/formats.h"
 
 namespace kimberlite::ledger {
 namespace {
@@ -125,8 +125,7 @@ Result<void> apply(Context& context, const v1::ReceiptConfirm& event) {
   else
     confirm_with(context, certificate, figures, event.body());
   store_certificate(context, certificate, causes);
-  if (certificate.presented_twice() && context.has(RulesFeature::kReturnToPaper))
-    update_duplicate_flags(context, std::string(printed_number_of(certificate.number())));
+  if (certificate.presented_twice()) void_unshipped_twin(context, certificate);
   return {};
 }
 

@@ -1,5 +1,6 @@
-// Event handlers that void or expire a certificate that was never shipped. The carats of a re-export return to their
-// sources, and the number stays used.
+// The carats of a re-export return to their sources, and the number stays used.
+#include "node/ledger/certificate/void_and_expire.h"
+
 #include "kimberlite/v1/event.pb.h"
 #include "node/ledger/certificate/dates.h"
 #include "node/ledger/certificate/duplicates.h"
@@ -7,6 +8,8 @@
 #include "node/ledger/certificate/record.h"
 #include "node/ledger/certificate/sources.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/leavers.h"
+#include "node/ledger/stored_sentences.h"
 #include "proto/base/civil_time.h"
 
 namespace kimberlite::ledger {
@@ -29,6 +32,15 @@ void end_unshipped(Context& context, v1::CertificateRecord& certificate, v1::Cer
 }
 
 }  // namespace
+
+void void_unshipped_twin(Context& context, const v1::CertificateRecord& record) {
+  if (record.printed_number().empty() || !is_leaver(context, record.exporter())) return;
+  Context voiding = context;
+  voiding.event_name = "cert.void";
+  for (v1::CertificateRecord& twin : twins_of(context, record))
+    if (twin.importer() == record.importer() && require_state(voiding, twin))
+      end_unshipped(voiding, twin, v1::CERTIFICATE_STATE_VOIDED, stored_sentences::received_as(record.number()));
+}
 
 Result<void> apply(Context& context, const v1::CertificateVoid& event) {
   TRY_ASSIGN(v1::CertificateRecord certificate, load_unshipped(context, event.number()));

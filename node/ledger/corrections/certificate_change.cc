@@ -110,7 +110,10 @@ Context CertificateChange::at_entry() const {
 Result<void> CertificateChange::correct_as(Side side, std::int64_t entered_ms, const std::string& entry) {
   if (const std::string party = actor(side); party != context_.signer.party())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "number", concat({"only ", party, " can correct ", entry}),
-                "Ask one of its offices to do so.");
+                is_leaver(context_, party)
+                    ? "It has returned to paper. The other side can propose to undo its latest step" +
+                          by_correction("correct.undo") + ", or explain the mistake in a note (event cert.note)."
+                    : Remedy("Ask one of its offices to do so."));
   side_ = side;
   change_.record.set_entered_ms(std::min(change_.record.entered_ms(), entered_ms));
   return side == Side::kExporter ? require_exporting_office(context_.signer)

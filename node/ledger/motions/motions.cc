@@ -282,7 +282,8 @@ Result<void> apply(Context& context, const v1::MotionObject& event) {
   const v1::Parameters& parameters = context.network.parameters();
   const bool concerned = party_concerned(context, motion.subject()) == party;
   const bool self_objection = parameters.has_self_objection() ? parameters.self_objection() : kSelfObjectionDefault;
-  if (concerned && !self_objection)
+  // An objection shows that a participant has not gone silent.
+  if (concerned && !self_objection && !motion.subject().starts_with(kReturnToPaperSubject))
     return fail(Reason::SIGNER_NOT_AUTHORISED, "id",
                 "this network does not let a participant object to a motion about itself (parameter self_objection)",
                 "Only other participants can object.");

@@ -68,6 +68,11 @@ v1::Event proposed_event(const v1::MotionOpen& motion) {
   return event;
 }
 
+std::string subject_for(const Context& context, const v1::Event& proposal) {
+  const std::optional<std::string> leaver = leaver_named_in(context, proposal);
+  return leaver ? concat({kReturnToPaperSubject, *leaver}) : motion_subject(open_event(proposal).value());
+}
+
 Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion) {
   const v1::Event event = proposed_event(motion);
   const Result<EventContent> content = open_event(event);
@@ -84,7 +89,7 @@ Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion)
   proposal.set_event(motion.event());
   if (!dry_run) proposal.set_hindrance(std::string(reason_name(dry_run.error().reason)));
   context.transaction.store(key_of<v1::ProposalRecord>(motion.id()), proposal);
-  return motion_subject(*content);
+  return subject_for(context, event);
 }
 
 Result<std::optional<Decision>> find_decision(Context& context, const EventContent& event) {

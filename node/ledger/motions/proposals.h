@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "kimberlite/v1/motions.pb.h"
 #include "node/ledger/context.h"
@@ -15,6 +16,11 @@ namespace kimberlite::ledger {
 
 /// Returns the event that the motion contains. REQUIRES: it contains one, and its envelope has been validated.
 v1::Event proposed_event(const v1::MotionOpen& motion);
+
+/// Precedes the leaver's code in the subject of a motion that returns a participant to paper.
+inline constexpr std::string_view kReturnToPaperSubject = "return_to_paper:";
+/// Returns the subject of a motion that contains `proposal`. REQUIRES: that event is well-formed.
+std::string subject_for(const Context& context, const v1::Event& proposal);
 
 /// Stores the event that a new motion contains, and returns the motion's subject, such as "admit:VE". First dry-runs
 /// the event as if the motion were adopted at its deadline. Fails with NOT_YET_IN_FORCE, FIELD_OUT_OF_RANGE (the event

@@ -39,8 +39,7 @@ std::string subject_of_record(const Context& context, const EventContent& event)
   if (event.kind->type == v1::MotionOpen::descriptor()) {
     const auto& motion = static_cast<const v1::MotionOpen&>(*event.message);
     if (motion.event().empty()) return "";
-    const v1::Event proposed = proposed_event(motion);
-    return party_concerned(context, motion_subject(open_event(proposed).value()));
+    return party_concerned(context, subject_for(context, proposed_event(motion)));
   }
   for (int index = 0; index < event.kind->type->field_count(); ++index)
     if (const auto* field = event.kind->type->field(index); field_option(*field).concerned())

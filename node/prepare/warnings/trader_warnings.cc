@@ -8,6 +8,7 @@
 #include "kimberlite/v1/state.pb.h"
 #include "kimberlite/v1/stock.pb.h"
 #include "node/ledger/concat.h"
+#include "node/ledger/lookups/leavers.h"
 #include "node/ledger/lookups/traders.h"
 #include "node/prepare/warnings/event_check.h"
 #include "proto/base/formats.h"
@@ -32,11 +33,13 @@ class TraderCheck {
     const bool rules_accept_any = is_unconnected || !lists_traders();
     const bool may_be_name = !has_pseudonym_form(trader);
     if (!rules_accept_any && !may_be_name) return;
-    const std::optional<bool> known = is_unconnected ? std::optional(false) : is_registered(participant, trader);
+    // A participant that has returned to paper keeps its traders.
+    const bool has_no_traders = is_unconnected && !ledger::is_leaver(*country);
+    const std::optional<bool> known = has_no_traders ? std::optional(false) : is_registered(participant, trader);
     // If the traders cannot be read, only a name that would reach the ledger justifies a warning that may be false.
     if (known.value_or(!(rules_accept_any && may_be_name))) return;
     const TraderDirectory::Pseudonyms none;
-    const std::string fact = describe_unregistered(participant, trader, is_unconnected ? none : traders_.all());
+    const std::string fact = describe_unregistered(participant, trader, has_no_traders ? none : traders_.all());
     const Explanation parts(
         concat({known ? fact : concat({trader, " is not known to be a registered trader of ", participant}),
                 may_be_name ? "" : ", so no company can sign or read under that pseudonym"}),

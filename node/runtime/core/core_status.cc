@@ -152,6 +152,13 @@ CoreStatus Core::status() const {
   if (std::abs(out.clock_ahead_ms) > net::kClockOffsetMaxMs)
     out.warnings.push_back("this node's clock is " + format_clock_skew(out.clock_ahead_ms) +
                            "; synchronize it with NTP");
+  const storage::Snapshot& state = execution_.final_state();
+  if (const auto own = membership_.unseated_participant();
+      own && ledger::has_left_ledger(state, *own, state.tip().block_time_ms)) {
+    out.why = *own + " no longer uses the ledger, so this node receives no new blocks, and its copy is out of date. " +
+              "For current records, use another government's node. See manual/operations/leave.md.";
+    return out;
+  }
   // The blocks that this node lacks may have replaced the validators or their keys, so it reports nothing about them.
   if (is_behind() && !is_halted()) {
     out.why = stall_reason(reach, membership_.validators(), out.replica);
@@ -172,7 +179,7 @@ CoreStatus Core::status() const {
   if (auto margin = margin_warning(membership_.validators(), out.offline);
       !margin.empty() && !is_halted() && NodeClock::now() - started_at_ > std::chrono::milliseconds(kConnectingMs))
     out.warnings.push_back(std::move(margin));
-  for (const std::string& leaver : ledger::seated_leavers(execution_.final_state()))
+  for (const std::string& leaver : ledger::seated_leavers(state))
     out.warnings.push_back(leaver + " has returned to paper, but its validator stays and receives every block until " +
                            "another one has joined. See manual/operations/leave.md.");
   out.why = is_halted() ? conflicts_.halt_reason() : stall_reason(reach, membership_.validators(), out.replica);

@@ -166,6 +166,11 @@ std::vector<std::size_t> Membership::unseated_peers() const {
   return unseated;
 }
 
+std::optional<std::string> Membership::unseated_participant() const {
+  const auto index = previous_validators_.index_of(own_key_);
+  return index && !own_index_ ? std::optional(previous_validators_[*index].participant) : std::nullopt;
+}
+
 std::string Membership::name_of(std::size_t peer) const {
   const auto found = names_.find(peer);
   return found == names_.end() ? "?" : found->second;

@@ -69,6 +69,8 @@ class Membership {
   [[nodiscard]] std::optional<consensus::ValidatorIndex> validator_of(std::size_t peer) const;
   /// Returns the peers that were validators in the previous epoch, and whose participants have no validator now.
   [[nodiscard]] std::vector<std::size_t> unseated_peers() const;
+  /// Returns this node's participant if the node was a validator in the previous epoch only, and nullopt otherwise.
+  [[nodiscard]] std::optional<std::string> unseated_participant() const;
   /// Returns the participant that runs a peer, or "?" if it is no longer a peer.
   [[nodiscard]] std::string name_of(std::size_t peer) const;
 

@@ -10,7 +10,8 @@ WHERE kind = 'body' AND exporting AND awaits_approval IS NOT 1;
 CREATE VIEW key_status AS
 SELECT public_key, party AS participant, kind, holder,
        CASE WHEN revoked_at IS NOT NULL THEN 'revoked' WHEN has_expired THEN 'expired'
-            WHEN awaits_approval THEN 'awaits approval' WHEN is_early THEN 'not yet valid' ELSE 'in force' END AS status,
+            WHEN awaits_approval THEN 'awaits approval' WHEN is_early THEN 'not yet valid'
+            WHEN is_suspended THEN 'suspended' ELSE 'in force' END AS status,
        revoked_at AS revoked,
        CASE WHEN has_lost_recovery THEN NULL WHEN is_pending THEN iif(next_digest IS NULL, 'pending', 'change pending')
             WHEN coalesce(later_digest, next_digest) IS NOT NULL THEN 'in force' END AS recovery_key,
@@ -20,6 +21,7 @@ FROM (
   FROM rules_features, (
     SELECT k.*, coalesce(julianday(k."to") <= julianday(clock), 0) AS has_expired,
            julianday(k."from") > julianday(clock) AS is_early, julianday(later_from) > julianday(clock) AS is_pending,
+           p.unconnected AND p.disconnected IS NOT NULL AND kind NOT IN ('root', 'node') AS is_suspended,
            coalesce(revoked, iif((kind IN ('delegate', 'administrator') OR (kind = 'body' AND awaits_approval))
                                  AND k.root_replacements <> p.root_replacements, root_replaced, NULL)) AS revoked_at
     FROM tables, keys k LEFT JOIN participants p ON p.key = k.party

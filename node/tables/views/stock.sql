@@ -157,6 +157,19 @@ WITH absences AS (
          (SELECT min(entry) FROM absences a WHERE a.participant = l.participant
             AND (julianday(a."from") >= julianday(since) OR (vouched_by = 'opening_stock' AND motion IS NULL))) AS entry
   FROM stock_lots l INDEXED BY stock_lots_closed WHERE closed_centicarats IS NOT NULL AND closed_centicarats > 0
+  UNION ALL  -- A voided certificate gives its carats back, but those that an importer received on its paper have left.
+  SELECT participant, origins, -centicarats, 0,
+         (SELECT min(entry) FROM absences a WHERE a.participant = t.participant AND julianday(a."from") >= julianday(issued))
+  FROM (SELECT l.participant, l.origins, o.issued,
+               CAST(round(1.0 * s.weight_centicarats * min(max(r.received_centicarats), o.weight_centicarats)
+                          / o.weight_centicarats) AS INTEGER) AS centicarats
+        FROM (SELECT DISTINCT participant AS leaver FROM absences)
+        CROSS JOIN certificates r INDEXED BY certificates_recorded ON r.exporter = leaver
+        CROSS JOIN certificates o ON o.key = r.printed_number CROSS JOIN certificates_sources s ON s.key = o.key
+        CROSS JOIN stock_lots l ON l.source = s.number
+        WHERE r.printed_number IS NOT NULL AND r.state <> 'voided' AND r.received IS NOT NULL
+          AND +o.state IN states_in(unused) AND l.closed_centicarats IS NOT NULL
+        GROUP BY s.key, s.entry) t
   UNION ALL
   SELECT a.participant, s.origins, 0, capped(l.weight_centicarats), entry
   FROM absences a CROSS JOIN lots l ON holder = a.participant AND added = a."to" CROSS JOIN stock_lots s ON s.source = l.key

@@ -32,7 +32,7 @@ list_as_on_paper() {
   local code title="List a government as on paper"
   heading "The others list it as on paper"
   run_step NA leave.md "$title" 1
-  grep --quiet "By origin: BW 500.00; ZA 1000.00" "$folder/output" || die "the warning names other stock" "$(cat "$folder/output")"
+  grep --quiet "By origin: BW 400.00; ZA 1000.00" "$folder/output" || die "the warning names other stock" "$(cat "$folder/output")"
   for code in AE BW IN; do run_step "$code" leave.md "$title" 2; done
   skip_days 25
   run_step IN leave.md "$title" 3
@@ -55,7 +55,7 @@ kimberlite record ZA-0000200 --as BW $(goods 40.00) --origin BW --issue-date $(m
 kimberlite confirm ZA-0000200 --as BW --carats 40.00 --cause 'ZA confirmed it by letter'
 SH
   move_goods ZA BW 40
-  wait_for_output IN "kimberlite check ZA-0000300" 'does not use this ledger'
+  wait_for_output IN "kimberlite check ZA-0000300 --revision 1" '^NOT ON THIS LEDGER'
   import_from_paper ZA-0000300 30.00 "--origin BW --issue-date $today"
   move_goods ZA IN 30
   run_step ZA leave.md "Watch your keys while you are on paper" 1 "$THROUGH_BOTSWANA"
@@ -63,7 +63,7 @@ SH
 }
 
 # run_step has replaced Botswana's address with that of the machine.
-readonly THROUGH_BOTSWANA='s/za\.example/bw.example/; s/--tls system/--tls tls-ca.pem/'
+readonly THROUGH_BOTSWANA='s/za\.example/bw.example/; s/--tls system/--tls tls-ca.pem/; s/:7300$/& --tls tls-ca.pem/'
 
 connect_again() {
   local code title="Connect again"
@@ -87,8 +87,7 @@ compare_stocks() {
   local code
   heading "Every stock equals the test's own count"
   require_refusal ZA SOURCE_FROZEN "$(reexport ZA-0000301 FROM-BW 20.00)"
-  at ZA <<<"kimberlite void ZA-0000200 --cause 'BW recorded it from paper'
-    $(reexport ZA-0000301 ZA-2028 20.00); kimberlite ship ZA-0000301 --seal S-301"
+  at ZA <<<"$(reexport ZA-0000301 ZA-2028 20.00); kimberlite ship ZA-0000301 --seal S-301"
   at BW <<<"kimberlite confirm ZA-0000301 --as BW --carats 20.00 --cause 'no acknowledgement'"
   move_goods ZA BW 20
   for code in BW IN ZA; do

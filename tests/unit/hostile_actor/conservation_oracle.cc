@@ -137,9 +137,10 @@ class TransitionCheck {
   [[nodiscard]] bool is_signed_for(const std::string& party) const {
     return statement_.has_motion && !is_connected(before_.acting(party));
   }
-  /// Goods that come back to a participant on paper return to its closed stock on the importer's word.
+  /// Carats return to closed stock on the importer's word if the goods came back, or arrived under a record from paper.
   void require_holders_consent(const std::string& holder) {
-    if (is_connected(before_.acting(holder)) || event_.kind->name != "tech.close") require_consent(holder, "stock");
+    const bool returns_carats = event_.kind->name == "tech.close" || event_.kind->name == "receipt.confirm";
+    if (is_connected(before_.acting(holder)) || !returns_carats) require_consent(holder, "stock");
   }
   void require_consent(const std::string& party, const std::string& what) {
     require(keys_of(party) > 0 || is_signed_for(party), "consent",

@@ -3,6 +3,7 @@
 #include <absl/strings/str_cat.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <cstdint>
 #include <string>
@@ -46,7 +47,7 @@ TEST(LeaverOrigins, EveryRestrictedCaratIsDeclaredAgainOrReported) {
       }
       ledger::return_to_paper(world, "AE");
       played.advance_days(random.pick<int>({0, 200}));
-      const std::int64_t admitted = random.pick<std::int64_t>({held, held / 2, held - 1, 0});
+      const std::int64_t admitted = random.pick<std::int64_t>({held, held / 2, std::max<std::int64_t>(held - 1, 0), 0});
       boost::json::array stock;
       const auto declare = [&](const char* origin, std::int64_t weight) {
         if (weight > 0)

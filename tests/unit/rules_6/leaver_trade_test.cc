@@ -100,12 +100,24 @@ TEST_F(Leaving, PaperOfAnUnshippedCertificateKeepsItsOriginsAndCountsOnce) {
   EXPECT_TRUE(certificate(id).presented_twice());
   by("EC", confirm_alone(id, "EC", 10'000));
   EXPECT_FALSE(certificate(id).presented_twice());
+  EXPECT_EQ(certificate(kFromLeaver).state(), v1::CERTIFICATE_STATE_VOIDED);
   refused("EC", amend(id, {{"origins", boost::json::array(1, "AE")}}), Reason::ORIGIN_NOT_PROVEN);
+}
 
-  come_back();
-  by("AE", amend(kFromLeaver, {{"ship_day", issued}, {"seals", boost::json::array(1, "S-1")}}));
-  test::accept(world, test::root("AE"), signature(kFromLeaver));
+TEST_F(Leaving, ShipmentWithWrongDetailsCountsOnceAndIsCancelledByMotion) {
+  by("AE", from_stock(kLeaversLot), test::ship(kFromLeaver));
+  leave();
+  const std::string id = "AE-0000001-EC";
+  by("EC",
+     test::with(record_printed(world, kFromLeaver, "EC", 90'000),
+                {{"unknown_origin", true}, {"duplicate_cause", "heavier"}}),
+     confirm_alone(id, "EC", 90'000));
   refused("EC", confirm_alone(kFromLeaver, "EC", 10'000), Reason::ALREADY_CONFIRMED);
+  EXPECT_TRUE(certificate(kFromLeaver).presented_twice());
+  by("EC", test::cancel_shipment(world, kFromLeaver));
+  sign_for_leaver(kFromLeaver);
+  EXPECT_EQ(certificate(kFromLeaver).state(), v1::CERTIFICATE_STATE_VOIDED);
+  EXPECT_FALSE(certificate(id).presented_twice());
 }
 
 TEST_F(Leaving, PapersOfEveryAbsenceCanBeRecorded) {

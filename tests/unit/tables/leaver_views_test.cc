@@ -68,6 +68,27 @@ TEST_F(LeaverViews, StockClosesAndNothingCountsTwice) {
   EXPECT_EQ(tasks(), Lines{"AE to_ship AE-0000001"});
 }
 
+TEST_F(LeaverViews, GoodsThatLeftOnPaperAreNotClosedStock) {
+  issue_from_stock("AE-0000001");
+  ledger::return_to_paper(world_, "AE");
+  accept(world_, office_key("EC"),
+         with(ledger::record_printed(world_, "AE-0000001", "EC", 100'000),
+              {{"origins", boost::json::array(1, "BW")}, {"duplicate_cause", "not shipped"}}),
+         ledger::confirm_alone("AE-0000001-EC", "EC", 100'000));
+  EXPECT_EQ(played_.rows("SELECT closed_centicarats FROM closed_stock WHERE origin = 'BW'"), Lines{"900000"});
+  EXPECT_EQ(tasks(), Lines{});
+}
+
+TEST_F(LeaverViews, ItIsToldOfTheMotionAndSeesItsKeysSuspended) {
+  accept(world_, root("BW"), ledger::motion_for(world_, ledger::listing_of(world_, "AE"), 24));
+  EXPECT_EQ(played_.rows("SELECT participant, remarks FROM today WHERE duty_id = 'motion_about_you'"),
+            Lines{"AE return_to_paper:AE"});
+  played_.advance_days(1);
+  ledger::return_to_paper(world_, "AE");
+  EXPECT_EQ(played_.rows("SELECT DISTINCT kind FROM key_status WHERE status = 'suspended' ORDER BY 1"),
+            (Lines{"body", "trader"}));
+}
+
 TEST_F(LeaverViews, PartnersGetOnlyTheTasksThatTheyCanDo) {
   send_to_leaver("BW-0000002");
   send_to_leaver("BW-0000003");

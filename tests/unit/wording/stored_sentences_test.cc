@@ -56,6 +56,7 @@ TEST(StoredSentences, AreWordedAsReleased) {
                         {"goods_of_exporter", goods_of_exporter("AO")},
                         {"goods_of_unknown_origin", goods_of_unknown_origin()},
                         {"join_causes", join_causes("first", "second")},
+                        {"received_as", received_as("AO-0000001-EC")},
                         {"root_key_replaced", root_key_replaced()},
                         {"merged_into", merged_into("EC")},
                         {"mission_declined", mission_declined("no visas")}};

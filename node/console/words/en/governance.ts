@@ -131,6 +131,7 @@ export const governanceTexts = {
   subjects_chair: 'Chair',
   subjects_other: 'Other subjects',
   subjects_in_words: 'Propose a motion on a subject that is not listed',
+  subject_return_to_paper: 'Return to paper',
   subject_add_unconnected: 'Adding participants that do not use this ledger',
   subject_admit: 'Admission',
   subject_amend: 'Amendment of a measure',

@@ -211,6 +211,7 @@ export const recordTexts = {
   name_lifted: 'lifted',
   name_in_force: 'in force',
   name_revoked: 'revoked',
+  name_suspended: 'suspended',
   name_not_yet_valid: 'not yet valid',
   name_answered: 'answered',
   name_closed: 'closed',
