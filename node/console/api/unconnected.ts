@@ -10,6 +10,10 @@ export const isUnconnected = (participant: Partial<Row<'participants'>>|undefine
 export const wasUnconnected = (participant: Row<'participants'>|undefined) =>
     isUnconnected(participant) || participant?.['connected'] !== undefined;
 
+/// Returns true if the participant is or once was connected, so that it has keys and events.
+export const wasConnected = (participant: Partial<Row<'participants'>>) =>
+    !isUnconnected(participant) || participant['disconnected'] !== undefined;
+
 /// Returns the codes of the participants of whose trade the ledger lacks some in `year`, or in any year if that is
 /// undefined. Throws Refusal.
 export async function withPartialTotals(ledger: Ledger, year?: string|number): Promise<string[]> {

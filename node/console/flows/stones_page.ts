@@ -86,8 +86,7 @@ class StonesPage {
   private readonly minedIn: string|undefined;
 
   constructor(
-      private readonly ledger: Ledger, participants: Row<'participants'>[],
-      private readonly source: StoneSource) {
+      private readonly ledger: Ledger, participants: Row<'participants'>[], private readonly source: StoneSource) {
     const {[source]: id = '', mined_in: minedIn} = this.paging.conditions;
     this.names = namesByCode(participants);
     this.id = source === 'origin' ? typedOrigin(id) : id;

@@ -1,6 +1,10 @@
 // Opens the forms of the events that create a record, the choice of a motion's subject, and a colleague's draft file.
+import {Since} from 'generated/rules';
+
 import {isConfidential} from '../api/confidentiality';
 import {isDrastic} from '../api/irreversible';
+import {Row} from '../api/ledger';
+import {isUnconnected} from '../api/unconnected';
 import {startTradeReport} from '../confidential/trade_report';
 import {readTextFile} from '../formats/text_file';
 import {Presets} from '../forms/event_form';
@@ -102,6 +106,18 @@ export function proposeButton(context: Context): HTMLElement|null {
   return h(
       'button', {type: 'button', class: 'primary', 'data-event': motion.name, click}, icon('plus'),
       actionLabel(motion.name));
+}
+
+/// Renders the button that proposes to return a connected participant to paper, or null if the key cannot propose that.
+export function paperReturnButton({ledger, signer, done}: Context, participant: Row<'participants'>): HTMLElement|null {
+  const event = 'participant.add_unconnected';
+  const mayPropose =
+      ledger.supports({since: Since.returnToPaper}) && signer.proposable().some(({name}) => name === event);
+  if (!mayPropose || isUnconnected(participant) || participant['successor']) return null;
+  const {code = '', name = '', role = '', member_states: states} = participant;
+  const participants = [{code, name, role, member_states: Math.max(Number(states ?? 0), 1)}];
+  const click = () => void propose(ledger, openStep(), event, done, {participants});
+  return h('button', {type: 'button', 'data-proposal': event, click}, translate('propose_paper_return'));
 }
 
 async function openDraftFile({ledger, done}: Context, file: File): Promise<void> {

@@ -1,7 +1,7 @@
 // The page of a participant or an observer: its membership, measures and yearly figures, and its keys and settings.
 import {isConfidential} from '../api/confidentiality';
 import {Cell, Row, tablePage, unlessForbidden, withQuery} from '../api/ledger';
-import {isUnconnected, wasUnconnected} from '../api/unconnected';
+import {isUnconnected, wasConnected, wasUnconnected} from '../api/unconnected';
 import {notReported} from '../charts/chart';
 import {subjectPage} from '../frame/search';
 import {csvButton} from '../tables/table_view';
@@ -14,7 +14,7 @@ import {capitalized, carats, count, day, translate, translateCount, translateNam
 import {labelOf, partyLink} from './cells';
 import {Context, seesOnlyOwnTrade} from './context';
 import {liftedMeasures, measuresInForce} from './decision_lists';
-import {eventButtons} from './event_forms';
+import {eventButtons, paperReturnButton} from './event_forms';
 import {certificatesBehind, Direction, reportsBehind} from './figure_records';
 import {List, listCards, ListTab, tabBar, tabOf} from './lists';
 import {currentTerritories, representedCountries} from './membership_overview';
@@ -105,16 +105,16 @@ function visitCard(visit: Row<'visits'>|undefined): HTMLElement|null {
 /// `more` holds further pairs of a label and a value.
 function membershipFacts(
     context: Context, party: Partial<Row<'participants'>&Row<'observers'>>, more: [string, Child][] = []): HTMLElement {
-  const {code, role, kind, admitted, connected, withdrawn, left, successor} = party;
+  const {code, role, kind, admitted, connected, disconnected, withdrawn, left, successor} = party;
   const content = facts([
     [labelOf('code'), code], [labelOf('role'), roleName(role)],
     [labelOf('kind'), kind && capitalized(translateName(String(kind)))], [labelOf('admitted'), day(admitted)],
-    [labelOf('connected'), day(connected)],
+    [labelOf('connected'), day(connected)], [labelOf('disconnected'), day(disconnected)],
     [labelOf('left'), context.ledger.hasPassed(withdrawn ?? left) ? day(withdrawn ?? left) : null],
     [labelOf('successor'), successor && partyLink(context, String(successor))], ...more
   ]);
   const events = link(subjectPage('participant', '', String(code)), translate('events_view'));
-  return card(labelOf('membership'), content, isUnconnected(party) ? null : events);
+  return card(labelOf('membership'), content, wasConnected(party) ? events : null);
 }
 
 const withoutEvents = (list: List): List => ({...list, events: []});
@@ -148,7 +148,7 @@ async function rootKeyUses({ledger}: Context, participant: string): Promise<Chil
 
 function tabsOf(participant: Row<'participants'>|undefined): ListTab[] {
   if (!participant) return partyTabs.slice(0, 2);
-  return isUnconnected(participant) ? partyTabs.slice(0, 1) : partyTabs;
+  return wasConnected(participant) ? partyTabs : partyTabs.slice(0, 1);
 }
 
 /// Shows the page of the participant or observer `code`. `tabId` overrides the tab in the URL.
@@ -168,9 +168,10 @@ export async function showParty(context: Context, page: HTMLElement, code: strin
       await listCards(context, isOwn ? tab.lists : tab.lists.map(withoutEvents), code);
   const status =
       participant ? membershipTag(participant, context) : tag('progress', translate('kind_observer'), 'info');
+  const actions =
+      [participant && paperReturnButton(context, participant), isOwn ? eventButtons(context, leavingEvents) : null];
   replace(
-      page, back,
-      pageHead(context.nameOf(code), {status, actions: isOwn ? eventButtons(context, leavingEvents) : null}),
+      page, back, pageHead(context.nameOf(code), {status, actions}),
       all.length > 1 ? tabBar(`/participant/${code}`, all, tab) : null,
       tab.id === 'keys' && isOwn ? await rootKeyUses(context, code) : null, content);
 }

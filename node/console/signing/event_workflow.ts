@@ -106,7 +106,9 @@ export async function propose(
     closeForm(place);
     done(event);
   };
-  const about = ['proposed', name, ...Object.values(values)].join(' ');
+  const about = [
+    'proposed', name, ...Object.values(values).map((value) => typeof value === 'string' ? value : JSON.stringify(value))
+  ].join(' ');
   const form = eventForm(ledger, schema, kind, {values, hidden: ['motion'], about}, async (filled) => {
     const [completed] = await complete(ledger, [filled.read()]);
     const finish = (motion: Fields) => ({...motion, event: {...completed?.event, motion: motion['id'] ?? ''}});

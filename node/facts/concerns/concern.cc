@@ -89,10 +89,11 @@ constexpr auto kConcernKinds = std::to_array<ConcernKind>({
     {"carats_frozen", "Carats await attestation",
      "A correction added {frozen} ct, which cannot be re-exported until {exporter} attests this certificate."},
     {"exporter_on_paper", "Exporter has returned to paper",
-     "{exporter} returned to paper on {date}, so it cannot enter this shipment. If the goods have arrived, record the "
-     "printed certificate."},
+     "{exporter} returned to paper on {left_date}, so it cannot enter this shipment. If the goods have arrived, record "
+     "the printed certificate."},
     {"paper_while_connected", "Issued while the exporter used the ledger",
-     "The certificate is dated {date}, before {exporter} was listed as on paper, but was recorded from paper. Ask "
+     "The certificate is dated {issue_date}, before {exporter} was listed as on paper, but was recorded from paper. "
+     "Ask "
      "{exporter} whether it is genuine."},
     {"area_closed", "Mining area closed", "{participant} has closed the mining area {zone}."},
     {"zone_differs", "Mining zone differs from the notes",

@@ -161,15 +161,15 @@ void find_in_record(const v1::CertificateRecord& certificate, TimeMs now, Findin
 void find_in_exporters_absence(const ledger::Context& context, const v1::CertificateRecord& certificate,
                                Findings& findings) {
   const std::string& code = certificate.exporter();
-  const auto add = [&](std::string_view concern, ConcernLevel level, std::int32_t day) {
-    findings.push_back({make_concern(concern, level, "", 0, {{"exporter", code}, {"date", format_date(day)}})});
+  const auto add = [&](std::string_view concern, ConcernLevel level, const char* date, std::int32_t day) {
+    findings.push_back({make_concern(concern, level, "", 0, {{"exporter", code}, {date, format_date(day)}})});
   };
   if (is_in_phase(certificate, {kUnshipped}) && ledger::is_leaver(context, code))
-    add("exporter_on_paper", kCheck,
+    add("exporter_on_paper", kCheck, "left_date",
         day_of(TimeMs{context.transaction.find<v1::ParticipantRecord>(code).value().disconnected_ms()}));
   if (certificate.vouched_by() == v1::VOUCHER_IMPORTER_ONLY &&
       ledger::was_connected_before_leaving(context, code, certificate.issue_day()))
-    add("paper_while_connected", check_until_confirmed(certificate), certificate.issue_day());
+    add("paper_while_connected", check_until_confirmed(certificate), "issue_date", certificate.issue_day());
 }
 
 void find_in_acknowledgement(const StateReader& state, const v1::CertificateRecord& certificate, Findings& findings) {

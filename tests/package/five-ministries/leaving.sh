@@ -63,7 +63,7 @@ SH
 }
 
 # run_step has replaced Botswana's address with that of the machine.
-readonly THROUGH_BOTSWANA='s/za\.example/bw.example/; s/--tls system/--tls tls-ca.pem/; s/:7300$/& --tls tls-ca.pem/'
+readonly THROUGH_BOTSWANA='s/za\.example/bw.example/; s/--tls system/--tls tls-ca.pem/'
 
 connect_again() {
   local code title="Connect again"

@@ -99,6 +99,7 @@ export const governanceActionTexts = {
   do_stats_trade: 'Report trade statistics',
   do_stats_unable: 'Report a delay in statistics',
 
+  propose_paper_return: 'Propose a return to paper',
   propose_measure_amend: 'Propose an amendment',
   propose_measure_lift: 'Propose lifting the measure',
   propose_measure_renew: 'Propose renewing the measure',

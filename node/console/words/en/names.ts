@@ -113,6 +113,7 @@ export const nameTexts = {
   name_import_coverage: 'share of imports included',
   name_unconnected: 'not connected',
   name_connected: 'connected',
+  name_disconnected: 'returned to paper',
   name_importer_only: 'importing country only',
   name_exporter_only: 'exporting country only',
   name_opening_stock: 'declaration of opening stock',

@@ -219,7 +219,8 @@ export const warningTexts = {
   doubt_leaving_stock:
       'The stock of {participant} closes for good: {carats} ct. By origin: {list}. If it connects again, it declares ' +
       'its stock afresh.',
-  doubt_leaving_totals: '{participant} has not proven its dollar totals of {list}. It cannot prove them after it has left.',
+  doubt_leaving_totals:
+      '{participant} has not proven its dollar totals of {list}. It cannot prove them after it has left.',
   doubt_returning_stock:
       'Compare the carats that closed when {participant} left with those that it declares now. By origin, closed / ' +
       'declared: {list}. Ask what became of any restricted origin that has gone.',

@@ -1,0 +1,92 @@
+// A government returns to paper under rules version 6: the motion in the console, and the pages that follow from it.
+// Each test continues with what the earlier ones left.
+import assert from 'node:assert/strict';
+import {after, test} from 'node:test';
+
+import {goods, Officer} from './corrections/officer.mjs';
+import {Browser} from './support/browser.mjs';
+import {startNetwork} from './support/network.mjs';
+import {issue, kimberlite, rowsAt} from './support/office.mjs';
+
+const lot = '\n[[lots]]\nlot = "OPEN-AE"\nholder = "AE"\norigin = "GH"\ncarats = "500.00"\n';
+const {home, nodes: {EC: node}} = await startNetwork({
+  validators: ['EC'],
+  change: (template) => template.replace('rules = 5', 'rules = 6')
+                            .replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z') +
+      lot
+});
+const browser = await Browser.open();
+after(() => browser.close());
+const officer = new Officer(browser, node);
+
+async function sign() {
+  await browser.click('.review button.primary');
+  await browser.see('Signed and recorded');
+}
+
+/// Has the other governments adopt an open motion, which `code` then carries out on `day`.
+function adopt(motion, supporters, day, code) {
+  for (const supporter of supporters) kimberlite('motion', 'support', motion, '--as', supporter, '--yes');
+  kimberlite('clock', 'advance', `${day}T08:00:00Z`);
+  kimberlite('motion', 'close', motion, '--result', 'adopted', '--as', 'EC', '--yes');
+  kimberlite('motion', 'carry-out', motion, '--as', code, '--yes');
+}
+
+const reexport = {
+  basis: 'reexport',
+  origin: undefined,
+  sources: [{number: 'OPEN-AE', carats: '100.00'}]
+};
+issue('AE-0000001', 'IN', {...reexport, ...goods('100.00')});
+
+test('a proposal gets the longer notice, and its review shows the consequences', async () => {
+  await officer.signIn('BW', 'root');
+  await officer.open('participant/AE');
+  await browser.press('Propose a return to paper');
+  await browser.find('.step:last-child [name=decision]');
+  await officer.fill({decision: 'AE no longer answers'});
+  await browser.press('Continue');
+  await browser.find('.step:last-child [name=closes_ms]');
+  await browser.type('.step:last-child [name=id]', 'MO-1');
+  await browser.press('Continue');
+  await browser.see('This returns AE to paper');
+  await sign();
+  const [motion] = await rowsAt(node, 'motions?key=MO-1');
+  assert.match(motion.closes, /^2007-03-29/);
+});
+
+test('each supporter sees the unshipped certificates and the stock', async () => {
+  await officer.signIn('IN', 'root');
+  assert.match(await officer.open('record/motion/MO-1'), /Return to paper/);
+  await browser.press('Support the motion');
+  await browser.press('Continue');
+  await browser.see('has issued but not shipped: 1');
+  await browser.see('closes for good: 400.00 ct');
+  await sign();
+  adopt('MO-1', ['EC', 'GH'], '2007-03-30', 'EC');
+});
+
+test('the importer is told to record the printed certificate', async () => {
+  await officer.signIn('IN');
+  await officer.open('certificate/AE-0000001');
+  await browser.see('returned to paper on 30 Mar 2007, so it cannot enter this shipment');
+});
+
+test('the leaver’s page shows that its keys are suspended, and its totals partial', async () => {
+  assert.match(await officer.open('participant/AE'), /Returned to paper\s+30 Mar 2007[^]+totals are incomplete/);
+  await officer.open('participant/AE?list=keys');
+  await browser.see('Suspended');
+});
+
+test('after its return, its stock page shows what closed', async () => {
+  const offer = `${home}/AE.offer`;
+  kimberlite('offer', 'AE', '--name', 'Emirates', '--role', 'trader', '--lot', 'AE-2007:BW:150.00', '--out', offer);
+  kimberlite(
+      'participant', 'admit', 'AE', '--offer', offer, '--decision', 'again', '--propose', 'MO-2', '--as', 'BW',
+      '--yes');
+  adopt('MO-2', ['EC', 'GH', 'IN'], '2007-04-15', 'AE');
+  await officer.signIn('AE');
+  await officer.open('stock');
+  await browser.find('#stock-totals');
+  assert.match(await browser.text(), /Closed on returning to paper\s+400\.00 ct\s+Remaining\s+150\.00 ct/);
+});
