@@ -61,7 +61,7 @@ test('each supporter sees the unshipped certificates and the stock', async () =>
   await browser.press('Support the motion');
   await browser.press('Continue');
   await browser.see('has issued but not shipped: 1');
-  await browser.see('closes for good: 400.00 ct');
+  await browser.see('closes permanently: 400.00 ct');
   await sign();
   adopt('MO-1', ['EC', 'GH'], '2007-03-30', 'EC');
 });

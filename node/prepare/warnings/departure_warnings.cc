@@ -165,7 +165,7 @@ class DepartureCheck {
     }
     if (total > 0)
       warn("leaving_stock",
-           "The stock of {participant} closes for good: {carats} ct. By origin: {list}. If it connects again, it "
+           "The stock of {participant} closes permanently: {carats} ct. By origin: {list}. If it connects again, it "
            "declares its stock afresh.",
            {{"carats", format_hundredths(total)}, {"list", absl::StrJoin(lines, "; ")}});
   }

@@ -32,9 +32,9 @@ class Coalition {
     world_.advance_days(15);
     ledger::return_to_paper(world_, "AE");
     if (!forgets_leaver) return;
-    v1::ParticipantRecord stranger;
-    fill(stranger, {{"code", "AE"}, {"unconnected", true}});
-    world_.state().put("participant/AE", stranger);
+    v1::ParticipantRecord never_connected;
+    fill(never_connected, {{"code", "AE"}, {"unconnected", true}});
+    world_.state().put("participant/AE", never_connected);
   }
 
   /// Returns what the coalition achieved, or "". Counts its motions by their action and result.

@@ -217,8 +217,8 @@ export const warningTexts = {
       'Certificates that {participant} has issued but not shipped: {certificates}. Unless it ships or voids them ' +
       'first, their importers must record them again from paper.',
   doubt_leaving_stock:
-      'The stock of {participant} closes for good: {carats} ct. By origin: {list}. If it connects again, it declares ' +
-      'its stock afresh.',
+      'The stock of {participant} closes permanently: {carats} ct. By origin: {list}. If it connects again, it ' +
+      'declares its stock afresh.',
   doubt_leaving_totals:
       '{participant} has not proven its dollar totals of {list}. It cannot prove them after it has left.',
   doubt_returning_stock:
