@@ -32,6 +32,27 @@ Result<VerifiedFile> with_signed_log(const v1::StateProof& proof, ProvenState pr
   return VerifiedFile{genesis, std::move(proven), std::move(log), LogSize{proof.record_index() + 1}};
 }
 
+/// Returns why the absence of the record says nothing about a printed certificate, or "".
+std::string why_inconclusive(const ProvenState& proven, const GenesisDocument& genesis) {
+  if (proven.value) return "";
+  const std::string number = proven.key.substr(proven.key.find('/') + 1);
+  const std::string caveat = " The proof does not show whether a printed certificate with this number is genuine.";
+  if (!proven.key.starts_with(kProvenRecordings) && !proven.key.starts_with(kProvenCertificate)) return "";
+  const auto spellings =
+      genesis_records(genesis).read([&](const StateReader& state) { return facts::spellings_of_id(state, number); });
+  if (spellings && spellings->size() > 1)
+    return "The ledger may have this number as " + spellings->back() + "." + caveat;
+  if (proven.key.starts_with(kProvenRecordings)) return "No importer had recorded " + number + " from paper." + caveat;
+  if (is_recorded_id(number))
+    return "No importer's record had this id, but the number may have other records." + caveat;
+  const auto is_unconnected = genesis_records(genesis).read(
+      [&](const StateReader& state) { return is_listed_as_unconnected(state, prefix_holder_now(state, number)); });
+  if (!is_unconnected.value_or(false)) return "";
+  return "The exporter did not use this ledger when it was founded, and importers record its certificates under other "
+         "keys." +
+         caveat;
+}
+
 }  // namespace
 
 ProvenValues VerifiedFile::values() const {
@@ -55,25 +76,10 @@ Result<VerifiedFile> verify_evidence_file(const std::string& bytes) {
 }
 
 std::string limits_of_absence(const ProvenState& proven, const GenesisDocument& genesis) {
-  if (proven.value) return "";
-  const std::string number = proven.key.substr(proven.key.find('/') + 1);
-  const std::string caveat = " The proof does not show whether a printed certificate with this number is genuine.";
-  if (!proven.key.starts_with(kProvenRecordings) && !proven.key.starts_with(kProvenCertificate)) return "";
-  const auto spellings =
-      genesis_records(genesis).read([&](const StateReader& state) { return facts::spellings_of_id(state, number); });
-  if (spellings && spellings->size() > 1)
-    return "The ledger may have this number as " + spellings->back() + "." + caveat;
-  if (proven.key.starts_with(kProvenRecordings)) return "No importer had recorded " + number + " from paper." + caveat;
-  if (is_recorded_id(number))
-    return "No importer's record had this id, but the number may have other records." + caveat;
-  const auto is_unconnected = genesis_records(genesis).read(
-      [&](const StateReader& state) { return is_listed_as_unconnected(state, prefix_holder_now(state, number)); });
-  if (!is_unconnected.value_or(false))
-    return "The exporter may have returned to paper since the ledger was founded, which this file cannot show. Check "
-           "the number at a node before you treat a printed certificate as forged.";
-  return "The exporter did not use this ledger when it was founded, and importers record its certificates under other "
-         "keys." +
-         caveat;
+  std::string cause = why_inconclusive(proven, genesis);
+  if (!cause.empty() || proven.value || !proven.key.starts_with(kProvenCertificate)) return cause;
+  return "The exporter may have returned to paper since the ledger was founded, which this file cannot show. Check "
+         "the number at a node before you treat a printed certificate as forged.";
 }
 
 std::string state_of_proven_certificate(const ProvenState& proven) {
@@ -85,7 +91,7 @@ std::string state_of_proven_certificate(const ProvenState& proven) {
 
 std::optional<facts::CertificateAssessment> assess_proven_certificate(const ProvenState& proven,
                                                                       const GenesisDocument& genesis) {
-  if (!proven.key.starts_with(kProvenCertificate) || !limits_of_absence(proven, genesis).empty()) return std::nullopt;
+  if (!proven.key.starts_with(kProvenCertificate) || !why_inconclusive(proven, genesis).empty()) return std::nullopt;
   if (!proven.value) return facts::assessment_with(v1::PAPER_VERDICT_NOT_ISSUED);
   return facts::assess_proof(proven, genesis.genesis->clock() == v1::CLOCK_REPLAY);
 }

@@ -81,7 +81,7 @@ async function compareProof(network, number, related) {
 
 async function compareAbsences(network) {
   for (const [key, kind, words] of [
-           ['certificate/BW-0999999', 'not_issued', /^not_issued$/],
+           ['certificate/BW-0999999', 'not_issued', /^not_issued The exporter may have returned to paper/],
            ['certificate/BW-00999999', 'other_spelling', /may have this number as/],
            ['certificate/AO-00999999-IN', 'other_spelling', /may have this number as/],
            ['certificate/AO-0999999', 'unconnected', /did not use this ledger/],
@@ -90,7 +90,7 @@ async function compareAbsences(network) {
            ['lot/NONE', 'absent', /^$/],
   ]) {
     const [{caveat}, summary] = await verifyProofTwice(network, key);
-    const stated = summary.caveat ?? summary.paper?.verdict ?? '';
+    const stated = [summary.paper?.verdict, summary.caveat].filter(Boolean).join(' ');
     assert.equal(caveat.kind, kind, key);
     assert.match(stated, words);
     assert.ok(stated.includes(caveat.detail ?? ''), key);
