@@ -17,6 +17,7 @@
 #include "node/facts/source_origins.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/certificate/receipt.h"
+#include "node/ledger/clock/ledger_clock.h"
 #include "node/ledger/lookups/mined_part.h"
 #include "node/ledger/lookups/registries.h"
 #include "node/ledger/state_key.h"
@@ -120,6 +121,8 @@ class Completion {
   std::int32_t issue_day() {
     if (office_.recorded_day) return *office_.recorded_day;
     const std::int32_t ledger_day = day_of(ledger_time_);
+    // A simulated date is unrelated to the office's calendar, even if the two happen to be close.
+    if (ledger::load_network(ledger::Transaction(state_)).clock() == v1::CLOCK_REPLAY) return ledger_day;
     return std::abs(std::int64_t{office_.day} - ledger_day) <= parameters().issue_date_slack_days() ? office_.day
                                                                                                     : ledger_day;
   }
@@ -131,8 +134,7 @@ class Completion {
     if (office_.recorded_day || day == ledger_day || issue_day() != day) return nullptr;
     facts::RulesView rules(state_, ledger_time_);
     const ledger::Context& context = rules.context();
-    if (context.rules_version < field_option(field).since() || context.network.clock() == v1::CLOCK_REPLAY)
-      return nullptr;
+    if (context.rules_version < field_option(field).since()) return nullptr;
     const auto certificate = context.transaction.load<v1::CertificateRecord>(required_record_key(event_));
     if (!certificate) return nullptr;
     bool is_possible = false;

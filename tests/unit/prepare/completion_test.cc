@@ -65,6 +65,12 @@ TEST_F(Completion, UsesTheOfficesDateWithinTheAllowedSlack) {
   const Office backdated{.holder = "", .day = world_.today(), .recorded_day = world_.today() - 9};
   EXPECT_EQ(filled(issue, backdated).at("issue_date").as_string(), date(-9))
       << "the date from the file takes precedence";
+  v1::ClockRecord clock;
+  clock.set_now_ms(world_.now().value);
+  world_.state().put("clock", clock);
+  network.set_clock(v1::CLOCK_REPLAY);
+  world_.state().put("network", network);
+  EXPECT_EQ(filled(issue, east).at("issue_date").as_string(), date(0)) << "a simulated clock ignores the real date";
 }
 
 TEST_F(Completion, DatesAStepByTheOfficesDayOnlyWhereTheRulesAcceptIt) {
