@@ -39,6 +39,7 @@ const newKinds = ['correction', 'write-off'];
 const fieldsOfFormat3 = new Map([
   ['certificate', newFieldsOf(v1.CertificateRecord, rulesOfFormat2)],
   ['correction', newFieldsOf(v1.CorrectionRecord, rulesOfFormat2)],
+  ['participant', newFieldsOf(v1.ParticipantRecord, rulesOfFormat2)],
 ]);
 
 const weights = select(v1.CertificateRecord, ['weightCenticarats', 'receivedCenticarats', 'acknowledgement']);
