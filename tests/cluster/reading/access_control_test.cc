@@ -81,13 +81,13 @@ const std::map<std::string, Audience>& named_tables() {
         "papers parcels periods report_duties recovery_signatures reported root_key_uses scheme_duties stock summary "
         "stock_balances written_off stock_totals sums sums_counted "
         "certificates_values supplements supports today totals trace trade "
-        "before_connecting vintages work_queue "
+        "before_connecting partial_quarters vintages work_queue "
         "yearbook");
     add(Audience::kMembers,
         "anomalies anomalies_without_values usual a01 a02 a03 a04 a05 a07 a08 a09 a10 a13 a14 a15 a16 a17 a18 "
         "a19 a20 "
         "a21 a23 a24 a26 a27 a28 a29 a30 a31 a32 a33 a34 a35 a36 a37 a38 a39 a40 a41 a42 a43 a44 a45 a46 a47 "
-        "activity key_status last_signatures latest_totals");
+        "activity closed_stock key_status last_signatures latest_totals");
     return all;
   }();
   return kTables;
