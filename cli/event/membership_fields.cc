@@ -19,6 +19,7 @@
 #include "node/ledger/lookups/leavers.h"
 #include "proto/base/civil_time.h"
 #include "proto/base/formats.h"
+#include "proto/base/printable.h"
 #include "proto/text/message_json.h"
 #include "proto/text/typed_value.h"
 

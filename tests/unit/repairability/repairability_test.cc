@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "kimberlite/v1/corrections.pb.h"
+#include "kimberlite/v1/envelope.pb.h"
 #include "node/ledger/genesis_state.h"
 #include "node/tables/ledger_tables.h"
 #include "tests/unit/hostile_actor/balances.h"
