@@ -25,6 +25,7 @@ go_silent() {
   move_goods ZA BW 100
   export_to_south_africa BW-0003004 50.00 "--importer-trader ZA-TRADER-01"
   move_goods mine ZA 50
+  catch_up_with BW NA
   at ZA <<<"systemctl stop kimberlited"
 }
 
@@ -33,6 +34,7 @@ list_as_on_paper() {
   heading "The others list it as on paper"
   run_step NA leave.md "$title" 1
   grep --quiet "By origin: BW 400.00; ZA 1000.00" "$folder/output" || die "the warning names other stock" "$(cat "$folder/output")"
+  catch_up_with NA AE BW IN
   for code in AE BW IN; do run_step "$code" leave.md "$title" 2; done
   skip_days 25
   run_step IN leave.md "$title" 3
@@ -72,10 +74,12 @@ connect_again() {
   send ZA-again.offer ZA NA
   run_step NA leave.md "$title" 2
   grep --quiet "BW 400.00 / ${carats_in_vault[ZA]}.00" "$folder/output" || die "the warning names other stock" "$(cat "$folder/output")"
+  catch_up_with NA AE BW IN
   for code in AE BW IN; do at "$code" <<<"kimberlite motion support MO-2028-01 --as $code"; done
   skip_days "$MOTION_DAYS"
   run_step IN leave.md "$title" 3
   require_refusal IN SIGNER_NOT_AUTHORISED "kimberlite motion carry-out MO-2028-01 --as IN"
+  catch_up_with IN BW
   run_step ZA leave.md "$title" 4 "$THROUGH_BOTSWANA"
   at ZA <<<"rm /etc/kimberlite/node.key"
   run_step_privately ZA setup.md "Without a backup"
@@ -88,6 +92,7 @@ compare_stocks() {
   heading "Every stock equals the test's own count"
   require_refusal ZA SOURCE_FROZEN "$(reexport ZA-0000301 FROM-BW 20.00)"
   at ZA <<<"$(reexport ZA-0000301 ZA-2028 20.00); kimberlite ship ZA-0000301 --seal S-301"
+  catch_up_with ZA BW
   at BW <<<"kimberlite confirm ZA-0000301 --as BW --carats 20.00 --cause 'no acknowledgement'"
   move_goods ZA BW 20
   for code in BW IN ZA; do

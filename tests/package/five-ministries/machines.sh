@@ -122,6 +122,24 @@ wait_for_output() {
   done
 }
 
+height_at() {
+  at "$1" <<<"kimberlite status --json" | python3 -c 'import json, sys; print(json.load(sys.stdin)[0]["final_height"])'
+}
+has_height() { [ "$(height_at "$1")" -ge "$2" ]; }
+
+# catch_up_with FROM TO...: waits until the other nodes have the first one's newest block. A block is final before the
+# slowest node has it, and the next ministry acts through its own node.
+catch_up_with() {
+  local code height deadline=$(($(now_s) + RETRY_SECONDS_MAX))
+  height=$(height_at "$1")
+  for code in "${@:2}"; do
+    until has_height "$code" "$height"; do
+      [ "$(now_s)" -le "$deadline" ] || die "the node of $code did not reach the height $height of $1"
+      sleep 0.3
+    done
+  done
+}
+
 wait_until_all_vote() {
   local code
   for code in "${FOUNDERS[@]}"; do

@@ -47,6 +47,7 @@ impose_embargo() {
   heading "A motion imposes an embargo on the origin of those goods"
   at BW <<<"kimberlite measure impose M-CI-1 --as BW --kind embargo_origin --target CI --imposed-by PLENARY \
     --resolution 'S/RES/1643 (2005)' --propose MO-9"
+  catch_up_with BW NA IN
   for code in BW NA IN; do at "$code" <<<"kimberlite motion support MO-9 --as $code"; done
   skip_days "$MOTION_DAYS"
   at IN <<<"$(reexport IN-0000001 EU-00123456 10.00)"
