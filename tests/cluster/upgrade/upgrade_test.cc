@@ -33,6 +33,14 @@ std::string peer_faults(DaemonNetwork& network, const std::string& code) {
   return name == std::string::npos ? "" : metrics->substr(name + 1, metrics->find('\n', name + 1) - name - 1);
 }
 
+/// Each party signs through its own node, which may not have the last block yet when the previous command returns.
+void run_in_turn(DaemonNetwork& network, const std::vector<std::string>& commands) {
+  for (const std::string& command : commands) {
+    run_cli_checked(network, absl::StrSplit(command, ' '));
+    ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << command << network.describe();
+  }
+}
+
 /// Sends the four events that rules version 5 turns into proposals. Before that version, each takes effect at once.
 void correct_with_one_key(DaemonNetwork& network) {
   const TimeMs now{test::must(network.client("BW").status())->ledger_time_ms()};
@@ -50,7 +58,7 @@ void correct_with_one_key(DaemonNetwork& network) {
       "cert amend-record AO-0000001 --parcels 2 --cause slip",
       record + " --origin AO --replaces AO-0000001",
       "cert void-record AO-0000001 --cause slip"};
-  for (const std::string& command : commands) run_cli_checked(network, absl::StrSplit(command, ' '));
+  run_in_turn(network, commands);
 }
 
 /// Makes corrections of rules version 5: one that takes effect at once, one that is signed, and one that is rejected.
@@ -67,7 +75,7 @@ void correct_by_proposal(DaemonNetwork& network) {
       "correct certificate BW-9000001 --carats 9 --cause slip",
       "correct reject BW-9000001-C3 --cause weighed --as IN",
       "confirm BW-9000001 --carats 8"};
-  for (const std::string& command : commands) run_cli_checked(network, absl::StrSplit(command, ' '));
+  run_in_turn(network, commands);
 }
 
 /// Runs `work` on a network of both builds under the rules version `rules`, and checks that all nodes get the same log.
