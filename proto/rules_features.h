@@ -17,7 +17,7 @@ inline constexpr std::uint32_t kFirstRulesVersion = 1;
 /// The rules version of a network whose template names none, and of the networks that released commands create.
 inline constexpr std::uint32_t kDefaultRulesVersion = 2;
 /// The newest frozen version, which new networks get. A later one can still change, and is only for trials.
-inline constexpr std::uint32_t kRecommendedRulesVersion = 5;
+inline constexpr std::uint32_t kRecommendedRulesVersion = 6;
 /// The newest version in this release. Call ledger::newest_supported_rules_version() to read it: tests replace that
 /// function to simulate the next release.
 inline constexpr std::uint32_t kNewestRulesVersion = 6;

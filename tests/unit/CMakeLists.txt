@@ -59,7 +59,7 @@ kimberlite_unit_test(rules_5 1 kimberlite_guidance unit_fixtures Boost::headers)
 kimberlite_unit_test(rules_6 1 kimberlite_guidance unit_fixtures Boost::headers)
 # Replays the recorded verdicts with the text of every error blanked, which shows that no wording reaches the state.
 kimberlite_unit_test(wording 1 unit_fixtures Boost::headers)
-target_sources(unit_wording PRIVATE rules_5/frozen_verdicts_test.cc)
+target_sources(unit_wording PRIVATE rules_6/frozen_verdicts_test.cc)
 kimberlite_break(unit_wording kimberlite_proto proto/base/explanation.cc "std::string(words)" "std::string(words, 0, 0)")
 kimberlite_unit_test(prepare 1 kimberlite_guidance kimberlite_tables unit_fixtures)
 kimberlite_unit_test(access 1 kimberlite_access unit_fixtures)

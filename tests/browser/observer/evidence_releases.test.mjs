@@ -1,5 +1,5 @@
-// Tests that both verifiers still give the stored files of earlier releases the results that release 0.5.0 gave them.
-// The archive "proofs-0.5.0" has only a genesis document, and files that "kimberlite prove" of that release wrote.
+// Tests that both verifiers still give the stored files of each release the results that they had. The archive
+// "proofs-0.5.0" has only a genesis document, and files that "kimberlite prove" of that release wrote.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {mkdtempSync, readFileSync} from 'node:fs';
@@ -14,6 +14,7 @@ const archives = {
   'rules-3': [['across-recovery.proof', 'used', 'unchecked', 'unusable']],
   'rules-4': [['BW-0000002.proof', 'used', 'unchecked', 'unusable']],
   'rules-5': [['BW-0000002.proof', 'used', 'unusable'], ['BW-0000002.evidence', 'clear']],
+  'rules-6': [['BW-0000002.proof', 'used', 'unusable'], ['ZA-0000001.evidence', 'clear']],
   'proofs-0.5.0': [
     ['reexport.proof', 'valid'],
     ['reexport.evidence', 'clear'],
@@ -42,7 +43,7 @@ function reservationsOf({concerns, certificate, caveat = caveatOfState(certifica
 }
 
 for (const [archive, files] of Object.entries(archives)) {
-  test(`the files of ${archive} keep their results, and their notes are not examined`, async () => {
+  test(`the files of ${archive} keep their results, and say what they have not examined`, async () => {
     const home = mkdtempSync(join(tmpdir(), 'release-'));
     execFileSync('tar', ['-xzf', `tests/data/networks/${archive}.tgz`, '-C', home, './genesis.json', './proofs']);
     const genesis = readGenesis(readFileSync(join(home, 'genesis.json')));
@@ -55,7 +56,8 @@ for (const [archive, files] of Object.entries(archives)) {
       const bytes = readFileSync(path);
       const file = await (output.paper ? verifySingleProof(bytes, genesis) : verifyEvidence(bytes));
       assert.deepEqual(reservationsOf(file), reservations, name);
-      assert.equal(summary.not_examined[0], 'notes', name);
+      // An office's files contain the attached notes from release 0.6.0.
+      assert.equal(summary.not_examined[0], archive === 'rules-6' ? 'comparisons' : 'notes', name);
       assert.deepEqual(file.concerns.get(file.certificate.name).not_examined, summary.not_examined, name);
     }
   });

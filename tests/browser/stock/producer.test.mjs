@@ -79,7 +79,7 @@ test('an officer states the imported weight, and the certificate shows both part
   await officer.assertAccessible('the form for mixed production');
   await browser.press('Continue');
   await browser.find('.review');
-  assert.match(await browser.text(), /mined part\s+700\.00/);
+  assert.match(await browser.text(), /Own production mixed with imports[^]*mined part\s+700\.00/);
   await sign('Own production mixed with imports');
   assert.deepEqual(partsOf('BW-0000001'), ['700.00', 'BW', '300.00']);
   assert.match(await browser.text(), /Mined part\s+700\.00 ct\s+Botswana\s+Imported weight\s+300\.00 ct/);
@@ -89,6 +89,9 @@ test('an officer states the imported weight, and the certificate shows both part
 });
 
 test('a copy keeps the kind and the origins, but no weight', async () => {
+  await officer.open('new');
+  assert.match(
+      await browser.run('return document.querySelector("#copy-last").innerText'), /Own production mixed with imports/);
   await officer.open('new?copy=BW-0000001');
   assert.deepEqual(
       await officer.valuesOf('imported_centicarats', 'origin', 'declared_origins'), ['', 'Botswana', 'Namibia']);

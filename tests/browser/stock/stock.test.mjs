@@ -124,6 +124,7 @@ test('a re-export shows the shortfall and the lots that are left out, and is all
   await fillCertificate(browser, {...shipment, carats: '500'});
   await allocate('Botswana; Namibia');
   await browser.see('is 30.00 ct short: only 470.00 ct can be allocated');
+  assert.match(await browser.text(), /at most the weight that was received[^]*declare all of its origins/);
   await browser.press('Continue');
   assert.match((await textsOf('.error-summary'))[0], /30\.00 ct short/);
   await allocate('Namibia; Botswana');

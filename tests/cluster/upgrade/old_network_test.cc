@@ -15,6 +15,7 @@
 
 #include "cli/home/access_key.h"
 #include "cli/nodes/proven_records.h"
+#include "proto/base/files.h"
 #include "proto/confidential/genesis_setting.h"
 #include "tests/cluster/harness/cluster_test.h"
 #include "tests/cluster/harness/daemon_network.h"
@@ -302,8 +303,53 @@ TEST(OldNetwork, StoredProofEvidenceAndValuesOfACorrectedCertificateVerify) {
     EXPECT_TRUE(values.output.contains(value)) << values.output;
 }
 
+// Release 0.6.0 wrote rules-6.tgz. BW-0000002 is mixed production, of which ZA re-exported a part before it returned to
+// paper. BW-0000003 is a forgotten export. The archive also has an attachment, a backup of BW's node, and the folder of
+// a log monitor.
+constexpr const char* kLeftNetwork = KIMBERLITE_SOURCE_DIR "/tests/data/networks/rules-6.tgz";
+constexpr StoredTip kLeftTip{.height = 22,
+                             .log_root = "4e848a7eb5460e57e170932f2bc0939b146cb47497b284abc35bc18721196809",
+                             .state_root = "86b755daff334f4b5596d009f8f1c374097435dfaeeff403d5316830fdb4ed75"};
+constexpr std::size_t kStoredFileBytesMax = 1'000;
+constexpr auto kLeftTexts = std::to_array<StoredText>({
+    {"/v1/opening/BW-0000002", R"("usd":"9000.00")"},
+    {"/v1/record/certificate/BW-0000002", R"("mined_carats":"70.00")"},
+    {"/v1/record/certificate/BW-0000003", R"("overdue_entry":true)"},
+    {"/v1/record/certificate/ZA-0000002-IN", R"("vouched_by":"importer_only")"},
+    {"/v1/record/participant/ZA", R"("disconnected":"2026-11-14T00:00:00Z")"},
+    {"/v1/closed_stock?origin=AO", R"("closed_centicarats":4000)"},
+    {"/v1/office-notes?about=BW-0000001", "The seal was checked at the counter."},
+    {"/v1/office/applications", "Sample Cutters Ltd"},
+});
+
+TEST(OldNetwork, ALogWithADepartureKeepsItsRootsRecordsAndEvidence) {
+  DaemonNetwork network({.archive = kLeftNetwork});
+  expect_stored_contents(network, kLeftTip, kLeftTexts);
+  for (const char* file : {"proofs/BW-0000002.proof", "proofs/ZA-0000001.evidence"}) {
+    const auto proven = run_cli_checked(network, {"--json", "verify", (network.folder() / file).string()});
+    EXPECT_EQ(boost::json::parse(proven.output).at("checkpoint_root").as_string(), kLeftTip.log_root) << file;
+  }
+  // The monitor remembers since when the log has not grown.
+  constexpr int kFrozenExitCode = 8;
+  const auto monitored = run_cli_checked(network,
+                                         {"monitor", "--once", "--state", (network.folder() / "monitor").string(),
+                                          "--tiles", "http://" + network.address("BW").http},
+                                         kFrozenExitCode);
+  EXPECT_TRUE(monitored.output.contains("44 entries have passed")) << monitored.output;
+}
+
+TEST(OldNetwork, AStoredBackupIsRestoredWithItsAttachment) {
+  DaemonNetwork network({.archive = kLeftNetwork});
+  ASSERT_NO_FATAL_FAILURE(restore_stored_backup(network));
+  expect_stored_contents(network, kLeftTip, kLeftTexts);
+  const auto attachment =
+      read_file(network.node_folder("BW") / "data/attachments/5653809a866b35d665e55799e4d7152f", kStoredFileBytesMax);
+  EXPECT_EQ(attachment.value_or(""), "Invoice INV-21 for 8.00 ct.\n");
+}
+
 INSTANTIATE_TEST_SUITE_P(Released, OldNetworkTest,
-                         testing::Values("format-1", "rules-2", "rules-3", "rules-4", "rules-5"), [](const auto& row) {
+                         testing::Values("format-1", "rules-2", "rules-3", "rules-4", "rules-5", "rules-6"),
+                         [](const auto& row) {
                            std::string name = row.param;
                            std::erase(name, '-');
                            return name;

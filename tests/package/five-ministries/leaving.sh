@@ -18,7 +18,6 @@ stock_of() {
 
 go_silent() {
   heading "South Africa goes silent with goods in transit both ways"
-  at NA <<<"kimberlite rules begin 6"
   # Its vault has the 540 ct of trade_before_connecting. The certificate ZA-0000200 is issued, and not shipped.
   carats_in_vault=([ZA]=540 [BW]=$(($(stock_of BW) / 100)))
   at ZA <<<"$(reexport ZA-0000201 FROM-BW 100.00); kimberlite ship ZA-0000201 --seal S-201"

@@ -17,7 +17,7 @@ namespace kimberlite::test {
 
 inline constexpr const char* kFrozenRulesFile = KIMBERLITE_SOURCE_DIR "/tests/data/vectors/frozen-rules.txt";
 /// The newest rules version that has been released.
-inline constexpr std::uint32_t kNewestFrozenVersion = 5;
+inline constexpr std::uint32_t kNewestFrozenVersion = 6;
 
 /// Returns the file's lines, each of which is "NAME|VALUE".
 inline std::map<std::string, std::string> frozen_lines() {

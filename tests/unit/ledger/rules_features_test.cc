@@ -145,6 +145,11 @@ TEST(RulesFeatures, Version5IsFrozen) {
   EXPECT_THAT(features_added_by(5), testing::UnorderedElementsAreArray(released));
 }
 
+TEST(RulesFeatures, Version6IsFrozen) {
+  EXPECT_THAT(features_added_by(6), testing::UnorderedElementsAre("mixed_production", "production_at_any_age",
+                                                                  "return_to_paper", "departures_wait_for_seat"));
+}
+
 TEST(RulesFeatures, NewestSupportedVersionHasAll) {
   for (const RulesFeatureRow& row : kRulesFeatures)
     EXPECT_TRUE(has_feature(newest_supported_rules_version(), row.feature)) << row.name;

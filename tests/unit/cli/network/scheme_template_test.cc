@@ -161,7 +161,7 @@ TEST_F(SchemeTemplate, TheOldTemplateWarnsOfEachTrapAndTheFixesWork) {
   gather(shipped("network.toml"));
   for (const char* trap : {"nobody can impose", "lacks Greenland", "prefix EU and 8 digits", "issued or recorded"})
     EXPECT_THAT(warnings(), testing::Contains(HasSubstr(trap)));
-  gather(absl::StrReplaceAll(edited(), {{"rules = 5", "rules = 4"}}));
+  gather(absl::StrReplaceAll(edited(), {{"rules = 6", "rules = 4"}}));
   EXPECT_THAT(warnings(), ElementsAre(HasSubstr("old rules version 4"), HasSubstr("no sanctions key")));
 }
 
