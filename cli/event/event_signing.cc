@@ -208,7 +208,7 @@ Result<std::vector<v1::Event>> review_draft(EventSession& session, const EventDr
                                      .documents = documents};
   TRY_ASSIGN(result.review, command.read([&](const auto& view) { return command.preparer.review(view, intention); }));
   if (!session.status) TRY(check_signable_offline(session.genesis, draft, result.review.event));
-  TRY(encrypt_reviewed(session, draft.typed, result));
+  TRY(encrypt_reviewed(session, draft, result));
   if (is_batch) TRY(check_not_stopped(command));
 
   const bool may_move =
@@ -219,7 +219,7 @@ Result<std::vector<v1::Event>> review_draft(EventSession& session, const EventDr
   if (!move) return before;
   const auto review_again = [&](const auto& view) { return command.preparer.review_after(*move, view, intention); };
   TRY_ASSIGN(result.review, command.read(review_again));
-  TRY(encrypt_reviewed(session, draft.typed, result));
+  TRY(encrypt_reviewed(session, draft, result));
   return move->events;
 }
 

@@ -1,14 +1,16 @@
 #include "cli/event/event_submission.h"
 
+#include <absl/strings/str_replace.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <utility>
 
 #include "cli/event/confirmation.h"
 #include "cli/event/event_review.h"
+#include "cli/event/pending_envelopes.h"
 #include "cli/event/price_encryption.h"
 #include "cli/home/files.h"
-#include "cli/home/pending_envelopes.h"
 #include "cli/nodes/any_node.h"
 #include "cli/nodes/record_pages.h"
 #include "cli/signing/dry_run_ledger.h"
@@ -17,14 +19,15 @@
 #include "node/facts/corrected_fields.h"
 #include "node/ledger/transaction.h"
 #include "node/prepare/corrections/review.h"
-#include "node/prepare/empty_field.h"
 #include "node/prepare/warnings/trader_warnings.h"
+#include "proto/base/civil_time.h"
 #include "proto/base/json_object.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/messages/binary_file.h"
 #include "proto/messages/envelope.h"
 #include "proto/messages/event.h"
 #include "proto/messages/file_kind.h"
+#include "proto/text/message_json.h"
 
 namespace kimberlite::cli {
 namespace {
@@ -84,14 +87,14 @@ bool was_undone(EventSession& session, const SignedEvent& subject, const Digest&
   return session.ledger.read_stored(subject.party, search).value_or(false);
 }
 
-/// Returns the field in which the review may put today's date, or null.
-const google::protobuf::FieldDescriptor* filled_date_field(const EventDraft& draft) {
-  const google::protobuf::Descriptor& type = *event_kind_named(event_name(draft.event))->type;
-  for (int index = 0; index < type.field_count(); ++index)
-    if (const auto* field = type.field(index);
-        prepare::is_day_of_step(*field) && prepare::is_omitted(*open_event(draft.event)->message, *field, draft.typed))
-      return field;
-  return nullptr;
+/// Returns the error for an entry without a date whose first envelope has expired. A new one would date it today.
+Error date_needed(const SignedBytes& expired, const google::protobuf::FieldDescriptor& date) {
+  const std::string option = "--" + absl::StrReplaceAll(json_name(date), {{"_", "-"}});
+  const bool needs_cause = date.containing_type()->FindFieldByName("late_cause") != nullptr;
+  return {Reason::BAD_DATES, option,
+          "you signed this on " + format_date(day_of(time_of_signing(expired))) + ", but it was never recorded",
+          "Give its date with " + option + (needs_cause ? ", and the reason for the delay with --late-cause" : "") +
+              ". If it happened today, run the command again as it is."};
 }
 
 /// If an earlier command sent the same event and got no outcome, sends that envelope instead.
@@ -107,6 +110,10 @@ Result<Verdict> submit_once(EventSession& session, const SignedEvent& subject, c
     // If the earlier envelope is refused as expired, it was never accepted, because the ledger recognizes an accepted
     // envelope at any age. Only then is it safe to send the new envelope.
     if (!verdict->refusal || verdict->refusal->reason != reason_name(Reason::ENVELOPE_EXPIRED)) return verdict;
+    if (const auto* date = pending.omitted_date()) {
+      forget_retry(subject);
+      return std::unexpected(date_needed(*before, *date));
+    }
   }
   auto kept = keep_for_retry(subject);
   if (kept) kept = pending.add(envelope);
@@ -185,8 +192,8 @@ Result<Delivery> deliver_draft(EventSession& session, const EventDraft& draft, S
     TRY_ASSIGN(result.verdict.refusal, as_ledgers_refusal(*result.review.refusal));
     return Delivery::kDecided;
   }
-  const PendingEnvelopes pending(std::filesystem::path(session.context.options.home) / "unanswered",
-                                 filled_date_field(draft));
+  const PendingEnvelopes pending(std::filesystem::path(session.context.options.home) / "unanswered", draft.event,
+                                 draft.typed);
   if (arguments.save.empty() && (result.review.repeated || session.attachments.needs_no_event())) {
     // An earlier command that got no response has taken effect, so its envelope must not replace a later one.
     if (!arguments.dry_run) pending.remove(result.envelope);

@@ -4,6 +4,7 @@
 #include <system_error>
 #include <utility>
 
+#include "cli/event/pending_envelopes.h"
 #include "cli/home/files.h"
 #include "cli/nodes/proven_records.h"
 #include "kimberlite/v1/confidential.pb.h"
@@ -86,23 +87,23 @@ Result<prepare::Encrypted> encrypt_with_proofs(EventSession& session, const boos
 
 }  // namespace
 
-Result<void> encrypt_reviewed(EventSession& session, const boost::json::object& typed, SignedEvent& result) {
+Result<void> encrypt_reviewed(EventSession& session, const EventDraft& draft, SignedEvent& result) {
   prepare::Review& review = result.review;
   result.event = review.event;
   if (!session.values || (review.allocation && review.allocation->refusal)) return {};
   const std::string action(event_name(review.event));
   result.is_encrypted = event_kind_named(action)->encrypted_value_field != nullptr;
   if (result.is_encrypted && session.will_send()) {
-    // The undated event identifies an attempt also on a later day.
+    const v1::Event& attempt = omitted_date(draft.event, draft.typed) != nullptr ? draft.event : review.event;
     result.retry_file = std::filesystem::path(session.context.options.home) / "unanswered" /
-                        (sha256(result.party + serialize_canonical(review.undated())).hex() + ".event");
+                        (sha256(result.party + serialize_canonical(attempt)).hex() + ".event");
     const auto bytes = read_file(result.retry_file, kEnvelopeBytesMax);
     if (v1::Event earlier; bytes && earlier.ParseFromString(*bytes) && event_name(earlier) == action) {
       result.event = std::move(earlier);
       return {};
     }
   }
-  TRY_ASSIGN(auto encrypted, encrypt_with_proofs(session, typed, result));
+  TRY_ASSIGN(auto encrypted, encrypt_with_proofs(session, draft.typed, result));
   for (const auto& [commitment, seed] : encrypted.seeds()) session.values->add_seed(commitment, seed);
   if (!encrypted.dropped_field.empty())
     result.warn(session.context, "this network keeps prices confidential, and " + action +

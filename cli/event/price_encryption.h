@@ -11,10 +11,10 @@
 
 namespace kimberlite::cli {
 
-/// Sets the event to sign from the review, on any network. `typed` has the user's own fields. Fails as
+/// Sets the event to sign from the review of `draft`, on any network. Fails as
 /// prepare::encrypt() and fetch_proven_record() do. Offline, fails with UNAVAILABLE if a proof is missing, and with the
 /// errors of verify_state_proof() if one of --with-proof is invalid.
-Result<void> encrypt_reviewed(EventSession& session, const boost::json::object& typed, SignedEvent& result);
+Result<void> encrypt_reviewed(EventSession& session, const EventDraft& draft, SignedEvent& result);
 
 /// Saves the encrypted event in the home folder's unanswered/. Seeds are random, so a repeated command would otherwise
 /// sign a different event, and both could take effect. Call it before sending. Fails with STORE_IO.

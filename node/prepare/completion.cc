@@ -118,20 +118,23 @@ class Completion {
     return value;
   }
 
+  /// A simulated date is unrelated to the office's calendar, even if the two happen to be close.
+  [[nodiscard]] bool is_simulated() const {
+    return ledger::load_network(ledger::Transaction(state_)).clock() == v1::CLOCK_REPLAY;
+  }
+
   std::int32_t issue_day() {
     if (office_.recorded_day) return *office_.recorded_day;
     const std::int32_t ledger_day = day_of(ledger_time_);
-    // A simulated date is unrelated to the office's calendar, even if the two happen to be close.
-    if (ledger::load_network(ledger::Transaction(state_)).clock() == v1::CLOCK_REPLAY) return ledger_day;
+    if (is_simulated()) return ledger_day;
     return std::abs(std::int64_t{office_.day} - ledger_day) <= parameters().issue_date_slack_days() ? office_.day
                                                                                                     : ledger_day;
   }
 
-  /// The rules date an undated step in UTC.
+  /// The rules date an undated step in UTC, and on the day that it becomes final, which can follow an outage.
   json::value day_of_step(const FieldDescriptor& field) {
     const std::int32_t day = office_.day;
-    const std::int32_t ledger_day = day_of(ledger_time_);
-    if (office_.recorded_day || day == ledger_day || issue_day() != day) return nullptr;
+    if (office_.recorded_day || is_simulated() || issue_day() != day) return nullptr;
     facts::RulesView rules(state_, ledger_time_);
     const ledger::Context& context = rules.context();
     if (context.rules_version < field_option(field).since()) return nullptr;

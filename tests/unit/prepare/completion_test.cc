@@ -91,7 +91,8 @@ TEST_F(Completion, DatesAStepByTheOfficesDayOnlyWhereTheRulesAcceptIt) {
     const char* name = state == CERTIFICATE_STATE_ISSUED ? "ship_date" : "receipt_date";
     EXPECT_EQ(text_at(event_to_json(on(1).event), name), has_date ? date(1) : "");
     EXPECT_FALSE(on(1, false).filled.contains(name)) << "the event is saved";
-    for (const int days : {-1, 0, 2}) EXPECT_FALSE(on(days).filled.contains(name)) << days;
+    EXPECT_EQ(text_at(on(0).filled, name), has_date ? date(0) : "") << "an outage can delay it past midnight";
+    for (const int days : {-1, 2}) EXPECT_FALSE(on(days).filled.contains(name)) << days;
     const json::object first_attempt = event_to_json(on(1).undated());
     world_.advance_days(1);
     EXPECT_EQ(text_at(on(-1).filled, name), has_date ? date(-1) : "");

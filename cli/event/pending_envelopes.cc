@@ -1,13 +1,27 @@
-#include "cli/home/pending_envelopes.h"
+#include "cli/event/pending_envelopes.h"
 
 #include <system_error>
 
 #include "cli/home/files.h"
 #include "kimberlite/v1/envelope.pb.h"
+#include "kimberlite/v1/options.pb.h"
+#include "node/prepare/completion.h"
+#include "node/prepare/empty_field.h"
 #include "proto/messages/envelope.h"
 #include "proto/messages/event.h"
 
 namespace kimberlite::cli {
+
+const google::protobuf::FieldDescriptor* omitted_date(const v1::Event& draft, const boost::json::object& typed) {
+  const auto content = open_event(draft);
+  for (int index = 0; content && index < content->kind->type->field_count(); ++index) {
+    const google::protobuf::FieldDescriptor& field = *content->kind->type->field(index);
+    const bool is_today =
+        prepare::is_day_of_step(field) || field_option(field).default_() == v1::FieldOption::OFFICE_DAY;
+    if (is_today && prepare::is_omitted(*content->message, field, typed)) return &field;
+  }
+  return nullptr;
+}
 
 /// Returns a path derived from the envelope's content and signer. The nonce and expiry are excluded, because they
 /// differ on every attempt.
@@ -18,12 +32,9 @@ std::filesystem::path PendingEnvelopes::file_of(const SignedBytes& envelope) con
     content.clear_nonce();
     content.clear_not_after_ms();
   }
-  for (v1::Event& event : *content.mutable_events()) {
-    const auto opened = open_event(event);
-    if (ignored_ == nullptr || !opened || opened->kind->type != ignored_->containing_type()) continue;
-    const auto message = opened->copy();
-    message->GetReflection()->ClearField(message.get(), ignored_);
-    event = make_event(*message);
+  if (omitted_date_ != nullptr) {
+    content.clear_events();
+    *content.add_events() = draft_;
   }
   return folder_ / (sha256(content.SerializeAsString() + signed_envelope.public_key()).hex() + ".envelope");
 }
