@@ -51,15 +51,15 @@ void ComparisonReport::print_counts(std::ostream& out) const {
 
 void ComparisonReport::print_missing(std::ostream& out) const {
   if (!missing_ && !classes_.empty())
-    out << "\nThe node's tables did not respond, so edited and deleted rows may go unnoticed. Check again later.\n";
+    out << "\nNo node's tables responded, so deleted rows may go unnoticed. Check again later.\n";
   if (!missing_ || missing_->empty()) return;
   Table table({"event", "number or id", "date", "trader", ">carats"}, kMissingEntriesShown);
   for (const prepare::Entry& entry : *missing_)
     table.add(
         {entry.action, entry.id, format_date(entry.day), entry.trader, format_hundredths(entry.weight_centicarats)});
   table.print_section("These entries are missing from the file, and still count on the ledger:", out);
-  out << "An entry from another file or a form needs nothing. Void a wrong one, or remove it with `kimberlite "
-         "correct`.\n";
+  out << "An entry from another file or a form needs nothing. To remove a wrong one, run `kimberlite correct` with its "
+         "number or id.\n";
 }
 
 }  // namespace kimberlite::cli

@@ -201,6 +201,16 @@ void ImportReport::print_differences(std::ostream& out) const {
   };
   if (std::ranges::any_of(differing, lacks_cause))
     out << "\nSome rows are entered late. To give one reason for all of them, add --late-cause REASON.\n";
+  const auto any_row_has = [&](Reason reason) {
+    return std::ranges::count(differing, reason_name(reason), &LineResult::reason) > 0;
+  };
+  if (any_row_has(Reason::ACKNOWLEDGEMENT_MISSING))
+    out << "\nSome receipts wait for their traders. Import the file again once they have acknowledged the goods. To "
+           "confirm earlier, give the reason in a column \"cause\". If your office never waits for traders, change "
+           "its receipt policy with `kimberlite participant receipts`.\n";
+  if (any_row_has(Reason::UNKNOWN_CERTIFICATE))
+    out << "\nSome certificates are not on the ledger. Check their numbers, and do not release their goods. If the "
+           "exporter has yet to enter them, import the file again afterwards.\n";
   comparison.print_missing(out);
 }
 

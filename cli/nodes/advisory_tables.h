@@ -1,5 +1,5 @@
-// Reads from the default node's tables what warnings compare an event with: an exporter's typical weight and price, and
-// its recent certificates. Not thread-safe.
+// Reads from the nodes' tables what an event is prepared with: an exporter's typical weight and price, its recent
+// entries and its stock. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,8 @@ namespace kimberlite::cli {
 /// Timeout of a query. It is short, because the results are only advisory.
 inline constexpr std::int64_t kAdvisoryQueryTimeoutMs = 2'000;
 
-/// Returns a lookup whose copies share one connection. A node that has just failed to respond is not queried.
+/// Returns a lookup whose copies share their connections. It queries the default node, and the others if that one is
+/// unavailable or stale, so a query must contain no price. A node that has just failed to respond is not queried.
 /// An allocation cannot go on without the result, so it passes the user's timeout.
 prepare::TableLookup make_table_lookup(const ClientConfig& config, std::int64_t timeout_ms = kAdvisoryQueryTimeoutMs);
 

@@ -67,7 +67,7 @@ foreach(script IN ITEMS
     operations/generated_client operations/later_peer operations/locked_office
     operations/mirror operations/monitor operations/outage operations/reload operations/setup_command
     operations/web_proxy private_data/full_disk private_data/losses private_data/mishaps private_data/years reading/workbook
-    submitting/company_names submitting/corrections submitting/paper_history submitting/restrictions
+    submitting/bad_week submitting/company_names submitting/corrections submitting/paper_history submitting/restrictions
     submitting/ways_in submitting/weekly_import)
   kimberlite_script_test(${script})
 endforeach()

@@ -15,6 +15,7 @@
 #include "kimberlite/v1/stock.pb.h"
 #include "node/facts/verdicts/certificate_ids.h"
 #include "node/ledger/transaction.h"
+#include "node/prepare/on_ledger.h"
 #include "node/prepare/reconcile/withdrawn_rows.h"
 #include "node/prepare/reconcile/write_off_matching.h"
 #include "node/prepare/rows/references.h"
@@ -25,6 +26,7 @@ namespace kimberlite::prepare {
 namespace {
 
 constexpr std::int32_t kMonthDaysMax = 31;
+constexpr std::size_t kSampledRowsMax = 64;
 
 /// Returns what a row has in common with its own entry.
 std::string name_of(const Entry& entry) {
@@ -129,7 +131,8 @@ class KindComparison {
         if (const auto day = day_of_row_id(name)) include(*day);
     if (action == kDeliveryAction) list_deliveries(visit);
     if (action != kDeliveryAction && !list_entries(lookups, party_, action, visit)) {
-      if (action == kWriteOffAction)
+      // A client that is set up without tables has always imported registers without this check.
+      if (action == kWriteOffAction || (lookups.stock && has_entered_row()))
         for (const FileRows::Row* row : rows_) result.matches[row->key].is_unchecked = true;
       return false;
     }
@@ -186,6 +189,13 @@ class KindComparison {
   void include(std::int32_t day) {
     first_day_ = std::min(first_day_, day);
     last_day_ = std::max(last_day_, day);
+  }
+
+  /// Tells from a sample of the rows whether the file has been imported before, which needs no tables.
+  [[nodiscard]] bool has_entered_row() const {
+    for (std::size_t at = 0; at < rows_.size(); at += rows_.size() / kSampledRowsMax + 1)
+      if (find_on_ledger(ledger_.visible, *rows_[at]->event, party_, {}).is_same()) return true;
+    return false;
   }
 
   /// The last row of a growing file may have been the only one of its month.

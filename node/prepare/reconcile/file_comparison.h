@@ -27,7 +27,7 @@ namespace kimberlite::prepare {
 struct RowMatch {
   std::string same = {};                ///< The id of the write-off that the row stands for, if that is not its own.
   std::optional<Entry> resembles = {};  ///< An entry that the file lacks, and of which the row may be an edit.
-  bool is_unchecked = false;            ///< True for a write-off if the earlier ones could not be listed.
+  bool is_unchecked = false;            ///< True if it may be an edit of an entry that could not be listed.
 };
 
 /// The rows of one party.

@@ -162,7 +162,10 @@ std::string advice_to_correct(std::string_view remedy, const std::string& id) {
 
 std::string note_on_corrections(const v1::CertificateRecord& record) {
   if (!record.proposals().pending().empty())
-    return absl::StrCat("The correction ", record.proposals().pending(0).id(), " has not taken effect. ");
+    return absl::StrCat(
+        "The correction ", record.proposals().pending(0).id(),
+        " has not taken effect. If it covers this difference, wait for its signatures, which `kimberlite correct ",
+        record.number(), "` lists. ");
   if (record.last_correction().empty()) return {};
   return absl::StrCat("The row may be older than the correction ", record.last_correction(), ". ");
 }

@@ -236,6 +236,17 @@ RowPlan plan_without_sources(const StateReader& state) {
           can_allocate ? "no_sources" : "no_allocation"};
 }
 
+/// Returns the id of the export whose receipt the row would record, if its importer has confirmed that on the ledger.
+/// A register of exports lists the confirmations of connected partners too.
+std::optional<std::string> export_confirmed_by_importer(const StateReader& state, const std::string& party,
+                                                        const v1::Event& event, const RowFacts& row) {
+  if (!row.is_of_register || !event.other().Is<v1::ReceiptRecordPrinted>()) return std::nullopt;
+  const auto certificate = certificate_of_row(state, party, event);
+  if (!certificate || certificate->exporter() != party || certificate->receipt_vouched_by() != v1::VOUCHER_IMPORTER)
+    return std::nullopt;
+  return certificate->number();
+}
+
 RowPlan plan_usual_row(const StateReader& state, TimeMs ledger_time, const std::string& party, const v1::Event& event,
                        const RowFacts& row) {
   const auto plan_for = [&](const std::optional<v1::CertificateRecord>& record) {
@@ -243,6 +254,8 @@ RowPlan plan_usual_row(const StateReader& state, TimeMs ledger_time, const std::
   };
   if (lacks_sources(event) && !state.get(ledger::key_of<v1::CertificateRecord>(event.certificate_issue().number())))
     return plan_without_sources(state);
+  if (const auto id = export_confirmed_by_importer(state, party, event, row))
+    return {.step = RowStep::kSkip, .values = {{"id", *id}}};
   if (!row.printed)
     return row.stated || states_unchecked_detail(event) ? plan_for(certificate_of_row(state, party, event)) : RowPlan();
   const ledger::Transaction records(state);

@@ -53,7 +53,7 @@ struct RowPlan {
     kHold,    ///< send nothing, because the recorded goods are on hold
     kReject,  ///< send nothing, because the row is incomplete or contradicts the ledger
     kAttest,  ///< send an attestation in place of the row's event
-    kSkip,    ///< send nothing, because a partner has recorded the row's event
+    kSkip,    ///< send nothing, because a partner has recorded or confirmed the row's event
   };
   /// How a row from before its signer connected compares with what partners recorded. Other rows have kNone.
   enum class History { kNone, kMatching, kDiffering, kOnlyInFile };

@@ -85,6 +85,20 @@ RowPlan plan_for_possible_edit(const LedgerView& ledger, const ListedEvent& row,
           std::move(comparison)};
 }
 
+/// Returns true if a new row must wait, because nothing shows whether it is an edit. A list of events names its entries
+/// deliberately, but a sheet is edited from week to week. Only a write-off's contents identify it.
+bool waits_for_tables(const v1::Event& event, const RowFacts& stated, bool accepts_edits) {
+  if (!stated.match.is_unchecked) return false;
+  if (v1::StockWriteOff write_off; event.other().UnpackTo(&write_off)) return is_row_id(write_off.id());
+  return stated.is_of_register && !accepts_edits;
+}
+
+RowPlan plan_for_unchecked() {
+  return {Step::kReject,
+          {Reason::UNAVAILABLE, "", "your earlier entries could not be read, so the row could repeat one",
+           "The network or the node's tables may have stopped. Import the file again later, with an office's key."}};
+}
+
 /// Replaces the plan, but keeps what it says about the time before connecting.
 void replace_plan(RowPlan& plan, RowPlan with) {
   with.history = plan.history;
@@ -123,8 +137,11 @@ RowPlan RowPlanner::plan(const LedgerView& ledger, const ListedEvent& row, const
     plan.row_class = RowClass::kChanged;
 
   const bool signs = plan.row_class == RowClass::kNew && (plan.step == Step::kSend || plan.step == Step::kRecord);
-  if (signs && stated.match.resembles && std::ranges::count(despite, kPossibleEdit) == 0)
+  const bool accepts_edits = std::ranges::count(despite, kPossibleEdit) > 0;
+  if (signs && stated.match.resembles && !accepts_edits)
     replace_plan(plan, plan_for_possible_edit(ledger, row, *stated.match.resembles));
+  else if (signs && waits_for_tables(row.event, stated, accepts_edits))
+    replace_plan(plan, plan_for_unchecked());
   else if (signs)
     set_next_event(ledger, row, stated, plan);
   if (row.event.has_certificate_issue() && plan.row_class != RowClass::kUnchanged && plan.step != Step::kAttest)
@@ -144,6 +161,9 @@ void RowPlanner::compare_with_entry(const LedgerView& ledger, const ListedEvent&
 
   if (match.is_on_ledger && changes_recording(row.event)) accepted_.insert(key_of_row(row));
   EarlierEvent earlier = find_entry_of(ledger, row);
+  // A clerk fills a register's reason down, and it describes no goods.
+  if (stated.is_of_register && row.event.has_receipt_confirm())
+    std::erase_if(earlier.comparison.differences, [](const Difference& one) { return one.field == "cause"; });
   const std::optional<Reason> refusal = refusal_of_repeat(row.event);
   plan.may_repeat = earlier.exists;
   plan.comparison.uncompared.merge(earlier.comparison.uncompared);

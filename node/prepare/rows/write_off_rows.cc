@@ -47,13 +47,6 @@ LineMatch reject_edited_write_off(const v1::WriteOffRecord& record, Comparison c
                                std::move(comparison)}};
 }
 
-LineMatch reject_unchecked_write_off() {
-  return {.rejection =
-              RowPlan{RowPlan::Step::kReject,
-                      {Reason::UNAVAILABLE, "", "the earlier write-offs could not be read, so the row could repeat one",
-                       "Check that the node's tables are available, and import the file again with an office's key."}}};
-}
-
 /// The ledger cannot tell for which of several references an entry without one stands.
 std::optional<EventWarning> assumed_write_off_warning(const std::string& row_id, const v1::WriteOffRecord& record) {
   const std::string_view reference = reference_of_row_id(row_id);
@@ -104,8 +97,7 @@ LineMatch match_write_off_row(const StateReader& state, const SigningParty& sign
                               const RowMatch& match, bool is_undone_in_file) {
   const std::string own_id = entry_of(event).value().id;
   const auto record = current_write_off(state, match.same.empty() ? own_id : match.same);
-  if (!record || record->participant() != signer.party)
-    return match.is_unchecked && is_row_id(own_id) ? reject_unchecked_write_off() : LineMatch();
+  if (!record || record->participant() != signer.party) return {};
   Comparison comparison = compare_write_off_row(state, signer.party, event, *record);
   const bool is_same = comparison.differences.empty();
   // For other details, the rules ask for another id.

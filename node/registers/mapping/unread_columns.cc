@@ -339,7 +339,8 @@ class UnreadColumns {
     const auto differs = std::ranges::find_if(content.texts, [&](const std::string& text) {
       return before.substr(before.find(' ') + 1) != excerpt_of(text);
     });
-    const std::string example = excerpt_of(before.empty() || differs == content.texts.end() ? content.first : *differs);
+    const bool has_new_text = differs != content.texts.end();
+    const std::string example = excerpt_of(before.empty() ? content.first : has_new_text ? *differs : "(empty)");
     return cells_question(
         table_.labels[column], before.empty() ? "unread_column" : "changed_column", example,
         (before.empty() ? "This column would not be imported. It has cells such as \""

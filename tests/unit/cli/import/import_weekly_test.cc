@@ -73,6 +73,13 @@ TEST_F(WeeklyImport, RecordsNoCertificateWhoseReceiptLacksItsReason) {
   EXPECT_EQ(ledger_.refused, 0);
 }
 
+TEST_F(WeeklyImport, NeverComparesTheReasonForAReceipt) {
+  export_from_botswana("BW-0000001", "IN");
+  const std::string row = "Certificate no,Date received,Carats,cause\nBW-0000001,2007-01-10,10.00,";
+  ASSERT_EQ(run_import(row + "the trader is abroad\n"), "1 accepted, 0 known, 0 recorded, 0 held");
+  EXPECT_EQ(run_import(row + "still in customs\n"), "1 accepted, 1 known, 0 recorded, 0 held");
+}
+
 TEST_F(WeeklyImport, ShipsOnlyARowThatAgreesWithItsCertificate) {
   ASSERT_EQ(import_exports(export_row("BW-0000001", "2007-01-10", "")), "1 accepted, 0 known, 0 recorded, 0 held");
   const std::string shipped = export_row("BW-0000001", "2007-01-10", "2007-01-10");
@@ -84,6 +91,16 @@ TEST_F(WeeklyImport, ShipsOnlyARowThatAgreesWithItsCertificate) {
   EXPECT_EQ(counts(), R"({"new":1,"unchanged":0,"changed":0,"missing":null})");
   EXPECT_THAT(certificates(), testing::HasSubstr("SHIPPED"));
   EXPECT_EQ(ledger_.refused, 0);
+}
+
+TEST_F(WeeklyImport, SignsNoNewRowWhileTheTablesCannotShowWhetherItIsAnEdit) {
+  const std::string first = export_row("BW-0000001", "2007-01-10", "2007-01-10");
+  lookups_.stock = [](const std::string&) { return std::nullopt; };
+  ASSERT_EQ(import_exports(first), "1 accepted, 0 known, 0 recorded, 0 held") << "a new file has no edits";
+  const std::string rows = first + export_row("BW-0000002", "2007-01-10", "2007-01-10");
+  EXPECT_EQ(import_exports(rows), "1 accepted, 1 known, 0 recorded, 0 held; 3 UNAVAILABLE ");
+  despite_ = {"possible_edit"};
+  EXPECT_EQ(import_exports(rows), "2 accepted, 1 known, 0 recorded, 0 held");
 }
 
 TEST_F(WeeklyImport, NamesALiveRowWhoseCertificateIsVoid) {

@@ -73,14 +73,17 @@ class ImportOfRecordings : public ::testing::Test {
                                         : ImportJournal::open(path, file.digest, genesis_.chain_id).value();
     if (!journal_name.empty())
       carried_over_ = carry_over_accepted(journal, file, party, genesis_.chain_id, reading_.rules_version)->events;
-    report_ =
-        import_lines({genesis_,
-                      wallet_,
-                      ledger_,
-                      journal,
-                      ledger_.now,
-                      {.default_actor = party, .despite = despite_, .late_cause = late_cause_, .reviewed_rows = 2}},
-                     file);
+    report_ = import_lines({genesis_,
+                            wallet_,
+                            ledger_,
+                            journal,
+                            ledger_.now,
+                            {.default_actor = party,
+                             .despite = despite_,
+                             .lookups = lookups_,
+                             .late_cause = late_cause_,
+                             .reviewed_rows = 2}},
+                           file);
     if (report_.stopped_by) return "stopped";
     std::string result = absl::StrCat(report_.accepted, " accepted, ", report_.on_ledger + report_.resumed, " known, ",
                                       report_.recorded, " recorded, ", report_.held, " held");
@@ -138,6 +141,7 @@ class ImportOfRecordings : public ::testing::Test {
   InterruptedBackend ledger_;
   registers::ReadingOptions reading_;
   std::vector<std::string> despite_;
+  prepare::Lookups lookups_;
   std::function<std::string()> late_cause_;
   std::function<void(ImportFile&)> after_reading_;
   ImportReport report_;
