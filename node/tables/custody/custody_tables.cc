@@ -72,11 +72,14 @@ Result<std::string> certificate_id_of(Database& database, const std::string& num
   auto more = records.bind(0, std::string_view(number)).step();
   for (; more && *more; more = records.step()) {
     std::string id = records.text(0);
-    if (id == number) return id;
-    if (printed_number_of(id) != number) break;
-    (records.text(1) == "voided" ? voided : in_use).push_back(std::move(id));
+    const bool is_voided = records.text(1) == "voided";
+    if (id == number && !is_voided) return id;
+    if (id != number && printed_number_of(id) != number) break;
+    (is_voided ? voided : in_use).push_back(std::move(id));
   }
   TRY(more);
+  // As in a check, an issued certificate that is void yields to the one record of its paper.
+  if (in_use.size() != 1 && std::ranges::count(voided, number) > 0) return number;
   const std::vector<std::string>& ids = in_use.empty() ? voided : in_use;
   if (ids.empty()) {
     if (const auto stored = stored_number(database, number); stored && !stored->empty() && *stored != number)

@@ -14,7 +14,7 @@ namespace kimberlite::tables {
 Result<std::string> stored_number(Database& database, const std::string& typed);
 
 /// Returns the id of the certificate that `number` names, which is an id or the printed number of a recorded
-/// certificate. Voided records count only if the printed number has no others. Fails with NOT_FOUND, or with
+/// certificate. Voided certificates count only if the number has no others. Fails with NOT_FOUND, or with
 /// BAD_REQUEST, listing the ids, if the printed number has several records.
 Result<std::string> certificate_id_of(Database& database, const std::string& number);
 
