@@ -58,7 +58,8 @@ const std::vector<Setting>& settings() {
       {"tls.key_file", "none",
        "PEM file with the private key of `tls.certificate_file`. The node reloads both files when they change."},
       {"access.readers",
-       "`[\"local\"]` if `listen.public_address` is not set or its host name ends in `localhost`, and otherwise none",
+       "`[\"local\"]` if `listen.public_address` is not set or its host is `localhost` or ends in `.localhost`, and "
+       "otherwise none",
        "Client addresses that may read a members-only network without a key, over gRPC and HTTP. Each entry is "
        "`\"local\"` (this machine), an IP address, or a range such as `\"10.2.0.0/16\"`. If a proxy runs on this "
        "machine, `\"local\"` lets every visitor of the proxy read the ledger.",
@@ -413,7 +414,8 @@ Result<Configuration> parse_configuration(std::string_view text, const std::file
   // A node with a public address usually has a reverse proxy on the same machine, which makes remote clients look
   // local. Local clients are therefore trusted by default only if there is no public address.
   const auto site = parse_http_url(out.public_address);
-  const bool is_reached_elsewhere = site && !site->server.host.ends_with("localhost");
+  const bool is_reached_elsewhere =
+      site && site->server.host != "localhost" && !site->server.host.ends_with(".localhost");
   if (!is_reached_elsewhere) out.readers = {access::ReaderAddresses::local_programs()};
   reader.readers("access.readers", out.readers);
   out.peers = reader.endpoints("peers");

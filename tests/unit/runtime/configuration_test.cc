@@ -107,6 +107,8 @@ TEST(Configuration, PublicAddressDisablesLocalReadersByDefault) {
   EXPECT_FALSE(readers("")[0].trusts_proxies());
   const std::string address = "public_address = \"https://ledger.example\"\n";
   EXPECT_TRUE(readers(address).empty());
+  EXPECT_TRUE(readers("public_address = \"https://mylocalhost\"\n").empty());
+  EXPECT_EQ(readers("public_address = \"http://bw.localhost:7300\"\n").size(), 1U);
   const auto named = readers(address + "[access]\nreaders = [\"local\"]\n");
   ASSERT_EQ(named.size(), 1U);
   EXPECT_TRUE(named[0].trusts_proxies());
