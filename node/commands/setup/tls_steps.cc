@@ -56,9 +56,10 @@ bool covers_host(const api::TlsPair& pair, const std::string& host) {
          X509_check_ip_asc(leaf_of(pair), host.c_str(), 0) == 1;
 }
 
+/// A later certificate can expire sooner, for example if it replaces one whose key has leaked.
 bool is_renewal(const api::TlsPair& pair, const api::TlsPair& earlier) {
-  return pair.expiry >= earlier.expiry &&
-         ASN1_TIME_compare(X509_get0_notBefore(leaf_of(pair)), X509_get0_notBefore(leaf_of(earlier))) >= 0;
+  const int order = ASN1_TIME_compare(X509_get0_notBefore(leaf_of(pair)), X509_get0_notBefore(leaf_of(earlier)));
+  return order > 0 || (order == 0 && pair.expiry >= earlier.expiry);
 }
 
 bool is_trusted_by(const api::TlsPair& pair, const TlsTrust& trust, bool needs_root = false) {
@@ -166,7 +167,7 @@ Result<std::optional<api::TlsPair>> plan_given_pair(const Request& request,
   const api::TlsPair& given = *loaded;
   // The home folder may still have a certificate that was renewed in another way.
   if (installed && check_certificate(*installed, {}, node) && !is_renewal(given, *installed))
-    return pass_over("its own certificate is newer or lasts longer. To replace that anyway, delete " +
+    return pass_over("its own certificate is newer. To replace that anyway, delete " +
                      node.tls_certificate_file.string() + " first");
   TRY(check_certificate(given, files.certificate, node));
   if (!has_tls) TRY(turn_on_tls(request, host_for_clients(given, node), plan));
@@ -192,7 +193,10 @@ void plan_client_settings(const Request& request, const api::TlsPair& pair, bool
       absl::StrCat("[nodes.", request.participant, "]\ngrpc = \"", address(plan.configuration.listen_grpc),
                    "\"\nhttp = \"", address(plan.configuration.listen_http), "\"\ntls = \"", trust, "\"");
   if (!is_taken(file))
-    plan.write_public(file, "default_node = \"" + request.participant + "\"\n\n" + entry + "\n");
+    plan.write_public(
+        file,
+        "default_node = \"" + request.participant + "\"\n\n" + entry +
+            "\n\n# Add other governments' nodes in the same form, so that you can work while this one is down.\n");
   else if (!read_text_file(file).value_or("").contains(entry))
     plan.notes.push_back(file.string() + " was not changed. To reach this node, it needs these lines:\n" + entry);
 }
