@@ -11,7 +11,7 @@
 #include "cli/nodes/record_pages.h"
 #include "cli/nodes/table_queries.h"
 #include "cli/nodes/value_reader.h"
-#include "cli/terminal/option_checks.h"
+#include "cli/signing/signers.h"
 #include "cli/terminal/table.h"
 #include "node/guidance/totals/trade_draft.h"
 #include "node/ledger/state_key.h"
@@ -99,9 +99,12 @@ Result<void> send_draft_event(const Context& context, const ClientConfig& config
   return {};
 }
 
-CommandResult publish_quarter(const Context& context, const PublishArguments& arguments) {
+CommandResult publish_quarter(const Context& context, const PublishArguments& typed) {
   TRY_ASSIGN(const auto config, load_client_config(context.options));
   TRY_ASSIGN(const auto genesis, load_home_genesis(context.options));
+  PublishArguments arguments = typed;
+  Wallet wallet(std::filesystem::path(context.options.home) / "keys");
+  TRY_ASSIGN(arguments.party, Signers(wallet, genesis, nullptr).named_or_only_party(typed.party));
   TRY_ASSIGN(const auto draft, draft_quarter(context, config, genesis, arguments));
   if (!context.options.json) {
     print_draft(context.out, draft);
@@ -131,8 +134,11 @@ void add_publish_totals_command(CLI::App& app, Context& context) {
       ->add_option("PERIOD,--period", arguments->period,
                    "A quarter that no longer accepts late entries, such as 2007Q1")
       ->required();
-  add_party_option(*command, arguments->party,
-                   "Your participant; its root key or a delegate's key must be in the home folder");
+  command
+      ->add_option("--as", arguments->party,
+                   "Your participant; its root key or a delegate's key must be in the home folder (default: the home "
+                   "folder's only party)")
+      ->type_name("CODE");
   command->add_flag("--disclose", arguments->discloses, "Publish a total even if it could reveal a single price");
   command->add_flag("--dry-run", arguments->dry_run, "Show the totals, but send nothing");
   command->add_flag("--yes,-y", arguments->yes, "Do not prompt for confirmation");

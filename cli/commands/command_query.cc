@@ -147,7 +147,8 @@ std::string unknown_certificate_advice(const Context& context, const ClientConfi
   if (is_unconnected) return "If its goods have arrived, enter the printed certificate with `kimberlite record`.";
   const std::string suggestion = parse_typed_number(number).suggestion;
   return (suggestion.empty() ? "Check the certificate number." : "Did you mean " + suggestion + "?") +
-         " If a printed certificate has this number, report it with `kimberlite incident`.";
+         " If a printed certificate has this number, ask its exporting authority. If that did not issue it, report it "
+         "with `kimberlite incident`.";
 }
 
 using Assessment = std::optional<facts::CertificateAssessment>;
@@ -501,6 +502,8 @@ CommandResult show_envelope_outcome(const Context& context, const std::string& i
     fields.add("field", refusal.field());
     fields.add("message", refusal.message());
     fields.print(context.out);
+    if (known == outcomes.end())
+      context.out << "\nThe event is not recorded. Run its command again, with the date on which the step happened.\n";
   }
   return known == outcomes.end() ? ExitCode::kNotFound : known->second.second;
 }

@@ -52,7 +52,8 @@ Result<ProvenRecord> verify_fetched_proof(std::string bytes, const GenesisDocume
     return fail(Reason::UNAVAILABLE, key,
                 "the node " + address + " returned a proof from " + format_time(proven->block_time_ms) +
                     ", which may be out of date",
-                "Check this machine's clock, or choose another node with --node.");
+                "Run `kimberlite status`. If the network has stopped, work on paper, and enter this later with its "
+                "true date. Otherwise check this machine's clock, or choose another node with --node.");
   return ProvenRecord{std::move(proven->value), std::move(bytes)};
 }
 

@@ -66,7 +66,8 @@ v1::CertificateRecord draft_of(const AdviceContext& context, const v1::Certifica
 /// Removes a concern about the expiry date if the event, which is entered late, states that the goods moved in time.
 void drop_if_in_time(const v1::Event& event, const v1::CertificateRecord& certificate, facts::Concerns& concerns) {
   const bool ships = event.has_certificate_ship();
-  const std::int32_t day = ships ? event.certificate_ship().ship_day() : event.receipt_confirm().receipt_day();
+  std::int32_t day = ships ? event.certificate_ship().ship_day() : event.receipt_confirm().receipt_day();
+  if (v1::ReceiptRecordPrinted printed; event.other().UnpackTo(&printed)) day = printed.receipt_day();
   if (day == 0 || day > certificate.expiry_day()) return;
   std::erase_if(concerns.list, [&](const facts::Concern& concern) {
     return concern.code() == (ships ? "expired" : "expired_in_transit") && concern.source.empty();

@@ -110,7 +110,8 @@ std::string_view reason_remedy(Reason reason) {
       return "Correct the sources so that their carats add up to the total weight.";
     case Reason::UNKNOWN_CERTIFICATE:
       return "Check the number. If a printed certificate was issued before its exporter connected, record it first "
-             "(event cert.record). Report any other printed certificate with this number as an incident.";
+             "(event cert.record). Otherwise ask the exporting authority, and report the certificate as an incident if "
+             "it did not issue it.";
     case Reason::KNOWN_CERTIFICATE:
       return "An incident report is only for a number that was never issued. Report a duplicate, or hold, refuse or "
              "seize the goods instead.";
@@ -202,7 +203,7 @@ std::string_view reason_remedy(Reason reason) {
       return "Wait until the Chair's term has ended. To replace the Chair earlier, the participants must adopt a "
              "motion with the subject chair:CODE, where CODE is the new Chair's code.";
     case Reason::PERIOD_NOT_ENDED:
-      return "Wait until the period has ended.";
+      return "Wait until the period has ended, including any time for late entries or comments.";
     case Reason::ALREADY_REPORTED:
       return "To replace an earlier report for the same period or meeting, give a reason (cause) for the replacement.";
     case Reason::ALREADY_ON_ROLL:

@@ -5,7 +5,7 @@ import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
 import {startNetwork} from './support/network.mjs';
-import {issue, keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
+import {daysAgo, issue, keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
 import {until} from './support/wait.mjs';
 
 const network = await startNetwork({validators: ['AE', 'BW', 'EC']});
@@ -302,4 +302,25 @@ test('a colleague finds a draft in the work queue and signs it', async () => {
   await sign();
   await browser.see('No drafts are waiting');
   assert.deepEqual([record('BW-0009120').state, record('BW-0009120').seals], ['shipped', ['S-9120']]);
+});
+
+test('a batch with an earlier date asks once for the reason, at the field for that reason', async () => {
+  const late = numbers(9201, 2);
+  for (const number of late) {
+    issue(number, 'AE', {issue_date: daysAgo(9), late_cause: 'Power cut'});
+    send('BW', {action: 'cert.ship', number, ship_date: daysAgo(8), late_cause: 'Power cut'});
+  }
+  await browser.signIn(nodes.AE, keyFile('AE', 'body-AE-AUTHORITY'));
+  await browser.visit(`http://${nodes.AE}/several/receipt.confirm?numbers=${late}`);
+  for (const number of late) await weigh(number, '1500');
+  await browser.press('All seals are intact');
+  await browser.press('Other date');
+  await browser.choose('receipt_day', daysAgo(6));
+  await browser.press('Continue');
+  assert.match((await texts('.field:has([name=late_cause]) .error')).join(), /Give the reason for the late entry/);
+  assert.doesNotMatch(await browser.text(), /late_cause/);
+  await browser.type('[name=late_cause]', 'Power cut');
+  await browser.press('Continue');
+  await browser.press('Sign 2 receipts');
+  await browser.see('The import of 2 shipments is confirmed.');
 });

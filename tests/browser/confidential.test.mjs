@@ -400,3 +400,12 @@ test(
         await localConsole.end();
       }
     });
+
+test('a report for a quarter that has ended, but still accepts late entries, shows until when', async () => {
+  office.kimberlite('clock', 'advance', '2009-01-03T08:00:00Z');
+  await signIn('BW', 'BW', 'root');
+  await open('events/stats.trade/2008Q4');
+  await browser.press('Continue');
+  await browser.find('.error-summary');
+  assert.match(await browser.text(), /including any time for late entries[^]*accepts late entries until 2009-01-31/);
+});

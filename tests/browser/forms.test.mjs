@@ -7,7 +7,7 @@ import {Browser} from './support/browser.mjs';
 import {fillCertificate} from './support/certificate_form.mjs';
 import {FaultProxy} from './support/fault_proxy.mjs';
 import {startNetwork} from './support/network.mjs';
-import {issue, keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
+import {daysAgo, issue, keyFile, kimberlite, rowsAt, send} from './support/office.mjs';
 
 const {nodes} = await startNetwork({validators: ['IN']});
 let browser;
@@ -157,8 +157,10 @@ test('a receipt needs a typed weight, and shows the importer’s figures beside 
   assert.equal(
       (await texts('.review .warned'))[0],
       'The importing trader reports 150.00 carats, but you are confirming 1,499.00.');
+  const today = new Date().toLocaleDateString('en-GB', {day: 'numeric', month: 'short', year: 'numeric'});
   assert.deepEqual(
-      await texts('.review .fields td'), [number, 'IN-AUTHORITY', '1,499.00 ct', 'US$88,000.00', '2', 'Botswana']);
+      await texts('.review .fields td'),
+      [number, 'IN-AUTHORITY', '1,499.00 ct', 'US$88,000.00', '2', 'Botswana', today]);
 });
 
 test('the node’s refusal appears once at its field, and its own words only in the summary', async () => {
@@ -218,6 +220,29 @@ test('a refusal shows localised advice at its field', async () => {
   assert.equal(await errorAt('number'), advice.DUPLICATE_NUMBER);
   assert.deepEqual(await errorDetails(), ['the number IN-0000501 has already been used']);
   await browser.run('localStorage.removeItem("kimberlite-language")');
+});
+
+test('an earlier date of receipt or shipment asks for the reason, at the field for that reason', async () => {
+  const late = {issue_date: daysAgo(9), late_cause: 'Power cut'};
+  issue('IN-0000503', 'EC', late);
+  issue('BW-0000503', 'IN', late);
+  send('BW', {action: 'cert.ship', number: 'BW-0000503', ship_date: daysAgo(8), late_cause: 'Power cut'});
+  const forms = [
+    ['IN-0000503', 'cert.ship', 'ship_day', {seals: 'S-503'}],
+    ['BW-0000503', 'receipt.confirm', 'receipt_day', {weight_centicarats: '1500', parcels: '2'}]
+  ];
+  for (const [number, event, date, fields] of forms) {
+    await openForm(`/certificate/${number}`, event);
+    await browser.press('Other date');
+    for (const [name, text] of Object.entries(fields)) await browser.type(`[name=${name}]`, text);
+    await browser.choose(date, daysAgo(6));
+    await browser.press('Continue');
+    assert.equal(await errorAt(date), '');
+    assert.match(await errorAt('late_cause'), /Give the reason for the late entry/);
+    await browser.type('[name=late_cause]', 'Power cut');
+    await browser.press('Continue');
+    await browser.find('.review');
+  }
 });
 
 test('a form offers only the choices that its event allows, and preselects none', async () => {

@@ -11,8 +11,11 @@ import {issue, kimberlite, rowsAt} from './support/office.mjs';
 const lot = '\n[[lots]]\nlot = "OPEN-AE"\nholder = "AE"\norigin = "GH"\ncarats = "500.00"\n';
 const {home, nodes: {EC: node}} = await startNetwork({
   validators: ['EC'],
-  change: (template) => template.replace('rules = 5', 'rules = 6')
-                            .replace('clock = "wall"', 'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z') +
+  change: (template) =>
+      template.replace('rules = 5', 'rules = 6')
+          .replace(
+              'clock = "wall"',
+              'clock = "replay"\ngenesis_time = 2007-03-05T08:00:00Z\nparameters.confidential_values = true') +
       lot
 });
 const browser = await Browser.open();
@@ -38,6 +41,9 @@ const reexport = {
   sources: [{number: 'OPEN-AE', carats: '100.00'}]
 };
 issue('AE-0000001', 'IN', {...reexport, ...goods('100.00')});
+
+issue('EC-0000001', 'AE', goods('70.00'));
+kimberlite('ship', 'EC-0000001', '--seal', 'S-1', '--yes');
 
 test('a proposal gets the longer notice, and its review shows the consequences', async () => {
   await officer.signIn('BW', 'root');
@@ -70,6 +76,19 @@ test('the importer is told to record the printed certificate', async () => {
   await officer.signIn('IN');
   await officer.open('certificate/AE-0000001');
   await browser.see('returned to paper on 30 Mar 2007, so it cannot enter this shipment');
+});
+
+test('an exporter records the leaver’s confirmation, whose price is no longer encrypted to it', async () => {
+  await officer.signIn('EC');
+  await officer.open('certificate/EC-0000001');
+  await browser.press('Record the import confirmation');
+  await browser.find('[name=receipt_day]');
+  await browser.choose('receipt_day', '2007-03-12');
+  await officer.fill({weight_centicarats: '69.98', value_cents: '7990', parcels: '2'});
+  await browser.press('Continue');
+  await sign();
+  const [certificate] = await rowsAt(node, 'certificates?key=EC-0000001');
+  assert.equal(certificate.received_centicarats, 6998);
 });
 
 test('the leaver’s page shows that its keys are suspended, and its totals partial', async () => {

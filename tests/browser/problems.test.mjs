@@ -76,8 +76,16 @@ test('a new name clears the copied address and trader ID, and the earlier name b
   assert.deepEqual(await valuesOf('consignee_address', 'importer_trader'), ['9 Sample Road, Surat', 'IN-TRADER-01']);
 });
 
-test('a suggested consignee does not outlast its name either, but what the officer typed does', async () => {
+test('typing replaces a trader ID that was filled in during the click on its empty field', async () => {
   await open('new');
+  await browser.type('[name=consignee_name]', buyer);
+  await browser.click('[name=importer_trader]');
+  await browser.command('Input.insertText', {text: 'IN-TRADER-01'});
+  assert.deepEqual(await valuesOf('consignee_address', 'importer_trader'), ['9 Sample Road, Surat', 'IN-TRADER-01']);
+});
+
+test('a suggested consignee does not outlast its name either, but what the officer typed does', async () => {
+  for (const name of ['consignee_name', 'importer']) await browser.type(`[name=${name}]`, '');
   await browser.type('[name=consignee_address]', '2 Other Street');
   await browser.enter('[name=consignee_name]', buyer);
   assert.deepEqual(await valuesOf('consignee_address', 'importer_trader'), ['2 Other Street', 'IN-TRADER-01']);

@@ -96,7 +96,7 @@ std::string correction_forecast(const v1::CorrectionRecord& correction) {
                          ? "The correction takes effect with your signature."
                          : "The correction will be pending until it also has the signature of " +
                                ledger::describe_missing_signatures(correction) + ".";
-  if (prepare::outdates_print(correction))
+  if (prepare::outdates_print(correction) && correction.after().certificate().received_ms() == 0)
     absl::StrAppend(&text, " The exporter must then print revision ", correction.after().certificate().revision(),
                     " in the web console.");
   return printable(text);

@@ -2,6 +2,7 @@
 // certificates. This module adds only the checks of what the officer typed.
 
 import {actionsOn} from '../api/actions';
+import {Refusal} from '../api/ledger';
 import {Assessment, concernText, concernTitle, Names, withCompanies} from '../concerns/concern';
 import {loadConcerns} from '../concerns/load';
 import {Fields} from '../proof/wire';
@@ -119,7 +120,8 @@ function warningsOf({warnings, assessment}: Row, names: Names): string[] {
 }
 
 /// Dry-runs the entries with the `shared` fields. A shared `cause` is added only to the events that need one. Returns
-/// the omitted entries first, and then those with warnings.
+/// the omitted entries first, and then those with warnings. Throws Refusal if the shared reason for late entry is
+/// missing or is not accepted.
 export async function checkEntries(batch: Batch, entries: Entry[], {cause, ...shared}: Fields): Promise<Checked[]> {
   const {ledger} = batch;
   const dryRun = async (some: Entry[], fields: Fields) => {
@@ -133,6 +135,8 @@ export async function checkEntries(batch: Batch, entries: Entry[], {cause, ...sh
   ]);
   const refused = first.filter(([, row]) => takesSharedReason(row)).map(([entry]) => entry);
   const rows = new Map([...first, ...cause ? await dryRun(refused, {...shared, cause}) : []]);
+  const late = [...rows.values()].find(({field}) => field === 'late_cause');
+  if (late) throw new Refusal(late.reason, late.field, late.fault);
   const checked = entries.map((entry): Checked => {
     const row = rows.get(entry);
     const omission =

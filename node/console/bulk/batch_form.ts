@@ -11,6 +11,7 @@ import {chipsIfAny} from '../concerns/chips';
 import {Assessments} from '../concerns/load';
 import {plainAmount, plainCount, typedList} from '../formats/values';
 import {Input} from '../forms/input_types';
+import {fieldErrorOf} from '../forms/refusals';
 import {Fields, hundredths} from '../proof/wire';
 import {acknowledgementIn} from '../records/comparison';
 import {wholeWords} from '../records/whole_words';
@@ -274,7 +275,8 @@ export class BatchForm {
     if (errors.length > 0) return errors;
     const given = entries.filter(({event, sealsIntact}) => event || sealsIntact === false);
     if (given.length === 0) return [{control: this.lines[0]?.input, message: translate('several_none')}];
-    await this.review(this.batch.isSelection ? entries : given, Object.fromEntries(shared) as Fields);
-    return [];
+    const controls = Object.fromEntries([...this.shared].flatMap(([name, input]) => input.controls(name)));
+    return this.review(this.batch.isSelection ? entries : given, Object.fromEntries(shared) as Fields)
+        .then(() => [], (error: unknown) => [fieldErrorOf(error, controls)]);
   }
 }

@@ -14,6 +14,7 @@ import {clearNotice} from '../ui/step';
 import {count, translate} from '../words/words';
 
 import {answersCard} from './register_answers';
+import {pendingCorrections} from './register_comparison';
 import {forgetAnswer, storeAnswer, storedLayouts, storeLayout} from './register_corrections';
 import {differencesOf, faultLines} from './register_differences';
 import {findOnlyOnLedger} from './register_history';
@@ -171,6 +172,7 @@ class RegisterImport {
       vocabulary,
       lateCause: '',
       onlyOnLedger: await findOnlyOnLedger(this.ledger, rows),
+      pending: await pendingCorrections(this.ledger, reading, rows),
       saveFaults: () =>
           fileButton(translate('register_correct'), () => this.register.problems(this.request, problems()))
     };

@@ -3,8 +3,8 @@
 import type {RegisterEntry} from 'generated/api';
 import {EventSince} from 'generated/rules';
 
-import {choicePage, recordPage} from '../api/corrections';
-import {Ledger} from '../api/ledger';
+import {choicePage, correctionPage, recordPage} from '../api/corrections';
+import {Ledger, responseRowsMax, unlessRefused} from '../api/ledger';
 import {hundredths} from '../proof/wire';
 import {warningFrom} from '../signing/completion';
 import {Child, h, link, withWholeIds} from '../ui/dom';
@@ -184,9 +184,18 @@ function changesOf(row: Row, {reading, vocabulary}: CheckedRegister): Change[] {
   return [{...subject, ...first, advice}, ...others.map((one) => ({...subject, ...one}))];
 }
 
+/// Returns the id of each correction that waits for signatures, by the id of its entry. Throws if the request fails.
+export async function pendingCorrections(ledger: Ledger, reading: Reading, rows: Row[]): Promise<Map<string, string>> {
+  if (!rows.some(isChanged) && withdrawnRows(reading).length === 0) return new Map();
+  const query = {state: 'pending', order: '-until', limit: responseRowsMax} as const;
+  const pending = await unlessRefused(ledger.query('corrections', query), []);
+  return new Map(
+      pending.filter(({until}) => !ledger.hasPassed(until)).map(({about, id}) => [String(about), String(id)]));
+}
+
 /// Lists the rows that the ledger has otherwise, and those that no longer state an entry which it counts.
 export function changedCard(ledger: Ledger, register: CheckedRegister): Child {
-  const {rows, reading} = register;
+  const {rows, reading, pending} = register;
   const withdrawn = withdrawnRows(reading).map(({line, why, warning}): Change => {
     const {number: id = '', text: advice} = warningFrom(warning);
     const row = [translate('register_skipped'), h('small', {}, translateMessage('left', why, why))];
@@ -202,14 +211,19 @@ export function changedCard(ledger: Ledger, register: CheckedRegister): Child {
   });
   const changes = byLine([...rows.filter(isChanged).flatMap((row) => changesOf(row, register)), ...withdrawn]);
   if (changes.length === 0) return null;
-  const text = translate('correct_title');
-  const remedy = (one: Change) =>
-      h('a', {href: remedyPage(ledger, one), class: 'noprint', 'aria-label': `${text}, ${one.id}`}, text);
+  // A new correction would replace the pending one, and discard its signatures.
+  const remedy = (one: Change) => {
+    const correction = pending.get(one.id);
+    const text = translate(correction ? 'correct_alert_pending' : 'correct_title');
+    const href = correction ? correctionPage(correction) : remedyPage(ledger, one);
+    return h('a', {href, class: 'noprint', 'aria-label': `${text}, ${one.id}`}, text);
+  };
+  const adviceOn = ({id, advice}: Change) => pending.has(id) ? translate('register_changed_pending') : advice;
   const columns: Column<Change>[] = [
     {label: translate('register_line_heading'), cell: ({line}) => line},
     {label: subjectLabel(changes[0] as Change), cell: subjectLink}, {
       label: translate('register_differs'),
-      cell: ({column, advice}) => [h('bdi', {}, column), advice ? h('small', {}, advice) : null]
+      cell: (one) => [h('bdi', {}, one.column), adviceOn(one) ? h('small', {}, adviceOn(one)) : null]
     },
     {label: translate('register_in_file'), cell: ({row}) => h('bdi', {}, row)},
     {label: translate('register_on_ledger'), cell: ({recorded}) => h('bdi', {}, recorded)},
@@ -217,7 +231,7 @@ export function changedCard(ledger: Ledger, register: CheckedRegister): Child {
   ];
   const title = [
     translateCount('register_changed_title', new Set(changes.map(({line}) => line)).size),
-    h('small', {}, translate('register_changed_text'))
+    changes.every(({id}) => pending.has(id)) ? null : h('small', {}, translate('register_changed_text'))
   ];
   return card(
       title, shortened(changes, (some) => dataTable(columns, some)),

@@ -5,7 +5,7 @@ import {isUnavailable, Ledger, Refusal} from '../api/ledger';
 import {isOwnOfficer} from '../api/office';
 import {Assessment, concernText, concernTitle, Names, notChecked} from '../concerns/concern';
 import {consigneeWarnings} from '../forms/consignee_check';
-import {eventRefusalMessage} from '../forms/refusals';
+import {eventRefusalMessage, refusedField} from '../forms/refusals';
 import {Fields} from '../proof/wire';
 import {refusalWith} from '../signing/allocation';
 import {complete, Completed, hasNewWarning, requestBytesMax, requestEventsMax, RowDetails, RowPlan, Warning} from '../signing/completion';
@@ -99,7 +99,7 @@ function uncheckedRow(ledger: Ledger, source: Line): Row {
 /// Copies the result of the dry run into the row. An encrypted value that fails its check makes the row faulty.
 async function applyResult(check: EncryptionCheck, row: Row, completed: Completed): Promise<void> {
   const {event, filled, warnings, notes, assessment, stops, refusal, onLedger} = completed;
-  const {field = '', reason = ''} = refusal ?? {};
+  const [field, reason] = refusal ? [refusedField(refusal), refusal.reason] : ['', ''];
   Object.assign(
       row, {event, filled, warnings, notes, assessment, stops, fault: obstacleTo(completed), field, reason, onLedger});
   if (row.fault || onLedger) return;

@@ -24,6 +24,7 @@ export interface CheckedRegister {
   vocabulary: Vocabulary;
   lateCause: string;                 ///< as the user has typed it so far
   onlyOnLedger: string[]|undefined;  ///< the result of findOnlyOnLedger()
+  pending: Map<string, string>;      ///< the result of pendingCorrections()
   saveFaults: () => Child;           ///< renders the button that downloads the faulty rows
 }
 

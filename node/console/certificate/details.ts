@@ -2,12 +2,12 @@
 import {Side} from '../api/company_names';
 import {Cell, Row} from '../api/ledger';
 import {remainingOf} from '../records/facts';
-import {originsIn, originsText, territoryName} from '../records/origins';
+import {basisLabel, originsIn, originsText, territoryName} from '../records/origins';
 import {vouchingNotes} from '../records/vouching';
 import {Child, h, link} from '../ui/dom';
 import {icon} from '../ui/icons';
 import {card, facts} from '../ui/layout';
-import {capitalized, carats, day, dollars, translate, translateName} from '../words/words';
+import {carats, day, dollars, translate, translateName} from '../words/words';
 
 import {Contents} from './contents';
 import {tracedShare} from './origins';
@@ -69,12 +69,7 @@ export function detailsCard(contents: Contents): HTMLElement {
         facts([
           [translate('paper_exporter'), party(contents, 'exporter')],
           [translate('paper_importer'), party(contents, 'importer')],
-          [
-            translate('details_type'),
-            certificate['mined_centicarats'] ?
-                translate('basis_mixed') :
-                certificate['basis'] && capitalized(translateName(String(certificate['basis'])))
-          ],
+          [translate('details_type'), certificate['basis'] && basisLabel(certificate)],
           [translate('paper_origin'), origins && [origins, tracedShare(contents)]],
           ...partFacts(contents),
           [translate('field_zone'), certificate['zone']],

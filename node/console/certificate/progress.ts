@@ -23,11 +23,15 @@ function stagesOf({certificate, steps}: Contents): Stage[] {
   const isImported = isInPhase(state, 'received');
   // The ledger assumes the date of shipment of a recorded certificate, and an office need not record an arrival.
   const shipped = certificate['printed_number'] ? undefined : exportDate(certificate);
+  const imported = isImported ? importDate(certificate) : undefined;
+  // An arrival has only the time of its entry, which can be later than a stated date of receipt.
+  const {arrived} = certificate;
+  const arrival = imported && String(arrived).slice(0, 10) > imported ? undefined : arrived;
   const course: [string, Cell, unknown][] = [
     [translate('stage_issued'), certificate['issue_date'], true],
     [translate('stage_shipped'), shipped, certificate['shipped'] ?? certificate['printed_number']],
-    [translate('stage_arrived'), certificate['arrived'], certificate['arrived'] ?? (received || state === 'held')],
-    [translate('stage_confirmed'), isImported ? importDate(certificate) : undefined, isImported],
+    [translate('stage_arrived'), arrival, arrived ?? (received || state === 'held')],
+    [translate('stage_confirmed'), imported, isImported],
   ];
   const stages = course.map(([label, date, isDone]): Stage => ({label, date, status: isDone ? 'done' : 'ahead'}));
   if (isInPhase(state, 'unshipped', 'underWay', 'received') && !pausedStates.includes(state)) return stages;

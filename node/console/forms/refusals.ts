@@ -8,7 +8,7 @@ import {explanationOf} from '../ui/explanation';
 import {FieldError, messageOf} from '../ui/fields';
 import {optionalText, translate, translateRefusal} from '../words/words';
 
-import {recordingAdvice} from './recording_advice';
+import {recordingAdvice, wantedCause} from './recording_advice';
 
 /// Converts a refusal's field to a path of JSON names. The node uses the path in the envelope, so that
 /// "events[0].certificate_issue.hs_lines[0].weight_centicarats" becomes "hs[0].carats".
@@ -64,6 +64,12 @@ export function correctionAdvice(reason: string, field: string): string|undefine
   return reasonsForNewEntries.includes(reason) ? translateRefusal('CORRECTION_NOT_ALLOWED', '') : undefined;
 }
 
+const needsLateCause = (refusal: RefusalJson) =>
+    refusal.reason === 'BAD_DATES' && wantedCause(refusal) === 'late_cause';
+
+/// Returns the field that the user must change. For an earlier date, that is the missing reason, and not the date.
+export const refusedField = (refusal: RefusalJson) => needsLateCause(refusal) ? 'late_cause' : refusal.field;
+
 /// Returns the advice for a refused event, or undefined if the reason's usual advice fits.
 function eventAdvice(name: string, refusal: RefusalJson): string|undefined {
   const {reason, field} = refusal;
@@ -71,6 +77,7 @@ function eventAdvice(name: string, refusal: RefusalJson): string|undefined {
   if (name === 'cert.ship' && /EMBARGOED|ZONE_NOT_ALLOWED/.test(reason) && explanationOf(refusal).corrections?.length)
     return translate('refused_past_shipment');
   if (name === 'cert.record') return recordingAdvice(refusal);
+  if (needsLateCause(refusal)) return translate('refused_late');
   if (name === 'incident.report' && reason === 'MALFORMED_NUMBER') return translate('incident_refused_number');
   if (reason === 'MALFORMED_NUMBER' && field === 'tech') return translate('hint_tech');
   // An importer cannot choose the number of the certificate that it is shown.
@@ -86,7 +93,7 @@ export function eventRefusalMessage(action: unknown, refusal: RefusalJson|undefi
 /// Returns the ledger's refusal of an event in the form that fieldErrorOf() and remedyLink() take.
 export function refusalOfEvent(
     {key}: Ledger, schema: Schema, kind: EventKind, event: Fields, refusal: Refusal): Refusal {
-  const field = jsonPath(schema, kind, refusal.field);
+  const field = jsonPath(schema, kind, refusedField(refusal));
   const {reason, message, explanation} = refusal;
   const [correction, ...others] = explanationOf(refusal).corrections ?? [];
   const record = correction && key?.kind === 'body' && obstacleOf(refusal, field, kind, event);
@@ -119,6 +126,6 @@ export function fieldErrorOf(error: unknown, controls: Record<string, HTMLElemen
     message: (isOutOfRange && optionalText(`malformed_${subject}`)) || message,
     detail: withoutEventNames(detail.join(' ')).replace(/ \((\w+_cause|revive|keep_totals)\)/, ''),
     remedy: remedyLink(error),
-    spansFields: error instanceof Refusal && ['SOURCE_OVERDRAWN', 'TOO_COSTLY'].includes(error.reason)
+    spansFields: error instanceof Refusal && ['BAD_DATES', 'SOURCE_OVERDRAWN', 'TOO_COSTLY'].includes(error.reason)
   };
 }

@@ -1,7 +1,7 @@
 // Shows what a trader has applied for, and what an officer has changed in it.
 import {ApplicationContent} from '../api/office';
 import {Fields, Json} from '../proof/wire';
-import {isMixedProduction, statedOrigins, territoryName} from '../records/origins';
+import {basisLabel, isMixedProduction, statedOrigins, territoryName} from '../records/origins';
 import {Child, h} from '../ui/dom';
 import {card, facts, padded} from '../ui/layout';
 import {Column, dataTable} from '../ui/table';
@@ -38,13 +38,7 @@ function originFacts({countries}: FormContext, event: Fields): [string, string][
   const isMixed = isMixedProduction(event);
   const minedIn = textOf(event['mined_origin']);
   return [
-    [
-      translate('details_type'),
-      translate(
-          event['basis'] === 'reexport' ? 'basis_reexport' :
-              isMixed                   ? 'basis_mixed' :
-                                          'basis_production')
-    ],
+    [translate('details_type'), basisLabel(event)],
     [translate('field_mined_origin'), minedIn && territoryName(minedIn, countries)],
     [translate('field_imported_carats'), isMixed ? formatted(event['imported_carats'], carats) : ''],
     [translate('paper_origin'), statedOrigins(event, countries) || unstated],

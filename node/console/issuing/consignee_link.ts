@@ -9,6 +9,13 @@ export interface Consignee {
   trader: string;
 }
 
+/// Fills an empty field. The click that leaves the name may be meant for typing into this field, so the first click
+/// selects the value, as the Tab key does, and typing replaces it.
+export function fillIn(input: HTMLInputElement, value: string): void {
+  input.value = value;
+  input.addEventListener('click', () => input.value === value && input.select(), {once: true});
+}
+
 export class ConsigneeLink {
   /// Tells the user that fields were cleared.
   readonly notice = h('small', {class: 'below', 'aria-live': 'polite'});
@@ -28,7 +35,7 @@ export class ConsigneeLink {
     this.filled = {...known};
     for (const part of ['address', 'trader'] as const)
       if (this.inputs[part].value === '')
-        this.inputs[part].value = known[part];
+        fillIn(this.inputs[part], known[part]);
       else if (this.inputs[part].value !== known[part])
         this.filled[part] = '';
     replace(this.notice);

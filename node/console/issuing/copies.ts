@@ -3,6 +3,7 @@ import {loadCompanyNames} from '../api/company_names';
 import {Row} from '../api/ledger';
 import {ApplicationContent} from '../api/office';
 import {Fields} from '../proof/wire';
+import {basisLabel} from '../records/origins';
 import {h} from '../ui/dom';
 import {card} from '../ui/layout';
 import {day, translate} from '../words/words';
@@ -60,11 +61,11 @@ export async function reexportOf({stock}: FormContext, sources: string[]): Promi
 }
 
 /// Returns the latest certificate for each combination of destination, traders and basis.
-function latestOfEachKind(recent: Row<'parcels'>[]): Row<'parcels'>[] {
-  const kinds = new Map<string, Row<'parcels'>>();
+function latestOfEachKind(recent: Row<'certificates'>[]): Row<'certificates'>[] {
+  const kinds = new Map<string, Row<'certificates'>>();
   for (const row of recent) {
     const {importer, basis, origin, exporter_trader: exporter, importer_trader: consignee} = row;
-    const kind = JSON.stringify([importer, basis, exporter, consignee, basis === 'production' ? origin : '']);
+    const kind = JSON.stringify([importer, basisLabel(row), exporter, consignee, basis === 'production' ? origin : '']);
     if (!kinds.has(kind)) kinds.set(kind, row);
   }
   return [...kinds.values()].slice(0, copiesMax);
@@ -72,14 +73,13 @@ function latestOfEachKind(recent: Row<'parcels'>[]): Row<'parcels'>[] {
 
 /// Renders links that copy the office's latest certificates, or null if it has issued none.
 export function copyLastCard({recent, countries, names}: FormContext): HTMLElement|null {
-  const item = (row: Row<'parcels'>) => {
+  const item = (row: Row<'certificates'>) => {
     const destination = countries.get(String(row['importer'])) ?? row['importer'];
-    const basis = translate(row['basis'] === 'reexport' ? 'basis_reexport' : 'basis_production');
     return h(
         'li', {},
         h('a', {href: `/new?copy=${row['number']}`},
           [destination, names.of(row, 'importer')].filter(Boolean).join(' · ')),
-        h('small', {}, [names.of(row, 'exporter'), basis].filter(Boolean).join(' · ')),
+        h('small', {}, [names.of(row, 'exporter'), basisLabel(row)].filter(Boolean).join(' · ')),
         h('small', {}, `${row['number']} · ${day(row['issue_date'] ?? row['issued'])}`));
   };
   if (recent.length === 0) return null;

@@ -21,9 +21,9 @@ export interface FormContext {
   participants: Row<'participants'>[];
   countries: Map<string, string>;  ///< localized names by participant code
   names: CompanyNames;
-  storesNames: boolean;      ///< false at another participant's node, which does not store the consignee's name
-  traders: string[];         ///< the pseudonyms of the participant's own traders
-  recent: Row<'parcels'>[];  ///< the office's or the trader's latest exports, newest first
+  storesNames: boolean;           ///< false at another participant's node, which does not store the consignee's name
+  traders: string[];              ///< the pseudonyms of the participant's own traders
+  recent: Row<'certificates'>[];  ///< the office's or the trader's latest exports, newest first
   stock: Stock;
   fields: Set<string>;  ///< the JSON names of the fields that `cert.issue` has under the network's rules version
   schema: Schema;
@@ -41,7 +41,7 @@ export async function loadFormContext(ledger: Ledger): Promise<FormContext> {
   const isTrader = kind === 'trader';
   const own = {exporter: party, [isTrader ? 'exporter_trader' : 'issuing_body']: holder};
   const [participants, recent, traders, schema, tolerance] = await Promise.all([
-    ledger.query('participants'), ledger.query('parcels', {...own, order: '-issued', limit: recentMax}),
+    ledger.query('participants'), ledger.query('certificates', {...own, order: '-issued', limit: recentMax}),
     isTrader ? [] : tradersOf(ledger, party), ledger.schema(), Tolerance.load(ledger)
   ]);
   const countries = namesByCode(participants);

@@ -10,7 +10,7 @@ import {h, replace} from '../ui/dom';
 import {Answers, field} from '../ui/fields';
 import {participantName, TextKey, translate} from '../words/words';
 
-import {Consignee, ConsigneeLink} from './consignee_link';
+import {Consignee, ConsigneeLink, fillIn} from './consignee_link';
 import {announceInput, Section, sectionOf, textInput} from './controls';
 import {countryText, FormContext, parseCountry, traderText} from './form_context';
 
@@ -139,8 +139,11 @@ export function partiesSection(
     const known = consignees.get(name.value);
     const typedCode = destinationIn(context, destination.value);
     if (!known || (typedCode && typedCode !== destinationIn(context, known.destination))) return;
-    destination.value ||= known.destination;
-    consignee.fill(known);
+    if (destination.value === '') fillIn(destination, known.destination);
+    // The destination may have returned to paper since.
+    const code = destinationIn(context, known.destination);
+    const hasTraders = !isUnconnected(context.participants.find((row) => row['code'] === code));
+    consignee.fill(hasTraders ? known : {...known, trader: ''});
     followDestination();
     announceInput(name);
   };

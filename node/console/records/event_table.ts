@@ -4,6 +4,7 @@ import {Child, h} from '../ui/dom';
 import {actionLabel, carats, day, dollars, moment, translate} from '../words/words';
 
 import {choiceLabel, fieldLabel} from './labels';
+import {basisLabel} from './origins';
 
 /// Renders the value of each field that the event has, in the schema's order. `names` maps participant codes to names,
 /// and `companyOf` returns the name for the pseudonym of one of the node's own traders. `digestCell` renders the digest
@@ -47,6 +48,7 @@ export function eventValues(
       (schema.messages[message] ?? []).flatMap((field): [Field, Child][] => {
         const value = fields[field.json] ?? '';
         if (value === '' || (Array.isArray(value) && value.length === 0)) return [];
+        if (field.json === 'basis') return [[field, basisLabel(fields)]];
         if (!Array.isArray(value)) return [[field, one(field, value)]];
         return [[field, h('ul', {}, value.map((entry) => h('li', {}, one(field, entry))))]];
       });

@@ -13,7 +13,7 @@ const effectiveDate = (stated: Cell, entered: Cell) => (stated ?? entered)?.toSt
 /// Returns the date on which the goods were shipped, or undefined if they were not.
 export const exportDate = (row: Row<'certificates'>) => effectiveDate(row['ship_date'], row['shipped']);
 /// Returns the date on which the goods were received, or undefined if they were not.
-export const importDate = (row: Row<'certificates'>) => effectiveDate(row['receipt_date'], row['received']);
+export const importDate = (row: Row<'certificates'|'parcels'>) => effectiveDate(row['receipt_date'], row['received']);
 
 /// Returns what is left of a confirmed import, in hundredths of a carat.
 export function remainingOf(row: Row<'certificates'>): number {

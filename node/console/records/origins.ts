@@ -101,6 +101,13 @@ export function isMixedProduction(fields: Fields): boolean {
       fields['basis'] !== 'reexport';
 }
 
+/// Returns where the goods of an event or of a certificate's row come from: own production, a re-export, or a mix.
+export function basisLabel(goods: Fields|Row<'certificates'>): string {
+  const fields = goods as Fields;
+  if (fields['basis'] === 'reexport') return translate('basis_reexport');
+  return translate(isMixedProduction(fields) || fields['mined_centicarats'] ? 'basis_mixed' : 'basis_production');
+}
+
 /// Returns the imported weight of mixed production as a decimal, or "" for other goods. The weights must be valid.
 export function importedWeightOf({imported_carats: imported, mined_carats: mined, carats}: Fields): string {
   if (imported) return String(imported);

@@ -101,7 +101,8 @@ export class EncryptionCheck {
     return this.ledger.record(`certificate/${number}`);
   }
 
-  /// Returns the serial number of a participant's current viewing key from a proof, or 0 if it has none.
+  /// Returns the serial number of the viewing key that opens a participant's new values, or 0 if there is none. It
+  /// comes from proofs, and agrees with the rules' viewer_for().
   private serialOf(code: string): Promise<number> {
     const known = this.serials.get(code) ?? this.provenSerial(code);
     this.serials.set(code, known);
@@ -111,8 +112,13 @@ export class EncryptionCheck {
   private async provenSerial(code: string): Promise<number> {
     const {ledger} = this;
     if (ledger.status.final_height === 0) await ledger.refresh();
-    if (ledger.status.final_height > 0)
-      return Number((await prove(ledger, `viewing-key/${code}`)).record?.['serial'] ?? 0);
+    if (ledger.status.final_height > 0) {
+      const [{record: participant}, {record: key}] =
+          await Promise.all([prove(ledger, `participant/${code}`), prove(ledger, `viewing-key/${code}`)]);
+      if (participant?.['successor']) return this.serialOf(String(participant['successor']));
+      // A government that has returned to paper keeps its key for when it connects again.
+      return participant?.['unconnected'] ? 0 : Number(key?.['serial'] ?? 0);
+    }
     // No proof exists before the first block. The only viewing keys are then those of the genesis document.
     const {participants = []} = JSON.parse(new TextDecoder().decode(await fetchBytes(ledger, '/genesis'))) as Fields;
     const founder = (participants as Fields[]).find((one) => one['code'] === code);

@@ -8,6 +8,7 @@ import {hasStop} from '../concerns/concern';
 import {Assessments} from '../concerns/load';
 import {applicationLink, applicationTag, applicationWeight, lostRevisionNote} from '../records/applications';
 import {certificateLink, stateTag} from '../records/certificate_link';
+import {importDate} from '../records/facts';
 import {wholeWords} from '../records/whole_words';
 import {startEvent} from '../signing/event_workflow';
 import {choiceInAddress, numberInAddress} from '../ui/address';
@@ -150,7 +151,7 @@ export function incomingList(context: ListContext, rows: Row<'parcels'>[]): Chil
 export function receivedList(context: ListContext, {rows, total}: Excerpt): Child {
   const columns = [
     shipmentColumn(context, 'exporter'), weightColumn('field_measured_carats', 'received_centicarats'),
-    {label: translate('my_confirmed_on'), cell: (row: Shipment) => day(row['received'])}, statusColumn(context),
+    {label: translate('field_receipt_date'), cell: (row: Shipment) => day(importDate(row))}, statusColumn(context),
     actionColumn((row: Shipment) => h('div', {class: 'links'}, receiptLink(row), reportLink(row, 'my_view_figures')))
   ];
   const empty = emptyState(translate('my_received_empty'));

@@ -91,7 +91,7 @@ export function translateRefusal(reason: string, detail: string): string {
 /// The reasons that cover so many cases that their advice cannot say what is wrong.
 const broadReasons = [
   'BAD_AMOUNT', 'BAD_DATES', 'BAD_REQUEST', 'CORRECTION_NOT_ALLOWED', 'FIELD_OUT_OF_RANGE', 'MISSING_FIELD',
-  'NOT_ELIGIBLE', 'NOT_FOUND', 'SIGNER_NOT_AUTHORISED', 'TEXT_TOO_LONG', 'WRONG_STATE'
+  'NOT_ELIGIBLE', 'NOT_FOUND', 'PERIOD_NOT_ENDED', 'SIGNER_NOT_AUTHORISED', 'TEXT_TOO_LONG', 'WRONG_STATE'
 ];
 
 /// Returns true if the user cannot act on this advice without the node's own message.

@@ -72,7 +72,7 @@ std::string describe_receipt(const v1::CertificateRecord& certificate) {
   std::string text = "IMPORT CONFIRMED: The goods were received on " + receipt_date(certificate) + ".";
   if (const std::string later = supplement_date(certificate); !later.empty())
     text += " Part of them came later, and the last delivery is dated " + later + ".";
-  if (status == "short") text += " Part of the declared goods has not arrived.";
+  if (status == "short") text += " Less was received than declared.";
   if (certificate.unchecked()) text += " Only the importing trader has confirmed this; no office has checked it.";
   if (dispute_status(certificate) == "open") text += " The importing trader disputes the receipt.";
   if (is_receipt_revised(certificate)) text += " The receipt was revised, so an older print may show other figures.";

@@ -73,6 +73,9 @@ Remedy advice_on_certificate(const v1::CertificateRecord& certificate, const Eve
                      " can change that"}) +
              by_correction("correct.trader") + ".";
     case Reason::EXCESS_OVER_TOLERANCE:
+      if (certificate.state() == v1::CERTIFICATE_STATE_HELD)
+        return "Weigh the goods again. If they are heavier than declared, " + can_change +
+               " Unless that happens, refuse them (event receipt.refuse).";
       return "Check the weight, and hold the goods if it is right. If the declared weight is wrong, " + can_change;
     case Reason::EXISTS_ALREADY:
       return event.name == "export.note" ? "If it is wrong, " + can_change : "";

@@ -206,7 +206,9 @@ Result<void> CertificateChange::settle_receipt() {
   const bool has_new_weight =
       received != before_.received_centicarats() || after_.weight_centicarats() != before_.weight_centicarats();
   if (Result<void> fits = require_no_excess(context_, after_, received); !fits && has_new_weight) {
-    fits.error().message.add_remedy(is_amended_ ? "If the receipt is wrong too, change both together (with_receipt)."
+    fits.error().message.add_remedy(is_amended_ ? "If the receipt is wrong too, change it first" +
+                                                      by_correction("correct.receipt") +
+                                                      ", or give both the same figures (with_receipt)."
                                                 : "If the declared weight is wrong too, it must be changed first" +
                                                       by_correction("correct.certificate") + ".");
     return fits;

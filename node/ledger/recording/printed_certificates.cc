@@ -78,8 +78,9 @@ Result<void> check_recordable_exporter(const Context& context, const std::string
   if (has_recordable_certificates(context, *exporter) || (used_paper && deadline == Deadline::kWaived)) return {};
   const std::int32_t days = context.network.parameters().validity_days();
   return fail(Reason::ALREADY_CONNECTED, "exporter",
-              concat({code, " uses this ledger, and a printed certificate can be recorded only until ",
-                      std::to_string(days), " days after its exporter connects"}),
+              used_paper ? concat({code, " uses this ledger, and a printed certificate can be recorded only until ",
+                                   std::to_string(days), " days after its exporter connects"})
+                         : concat({code, " issues its certificates on this ledger"}),
               concat({"Ask ", code, " to enter the certificate. If it did not issue it, report an incident."}) +
                   (used_paper ? late_recording_advice(context) : ""));
 }

@@ -326,7 +326,8 @@ class LotChoice {
           "Carats that may be from later supplements are left out. If they had arrived by then, name their lots.");
     message.add_remedy(
         demand_.takes_imports
-            ? "Check the weight, the date and the origins, and confirm any missing imports first."
+            ? "Check the weight and the date, and that every import is confirmed. A lot gives at most the weight that "
+              "was received, and fits only if the entry declares all of its origins."
             : "Check the weight and the origins. If an import's weight is wrong, correct its receipt instead.");
     return message;
   }

@@ -283,6 +283,9 @@ WITH open AS (
 )
 SELECT participant, duty, about, due, partner, record, event, days_late,
        CASE WHEN event = 'correct.sign' THEN next || ': kimberlite correct sign ' || about
+            WHEN duty_id = 'to_correct' AND EXISTS (SELECT 1 FROM certificates c WHERE c.key = about AND c.shipped IS NULL)
+              THEN 'Enter the shipment: kimberlite correct certificate ' || about ||
+                   ' --ship-date DATE --seal SEAL. If the goods never left, void the certificate'
             WHEN event = 'correct.certificate' THEN 'Correct the details: kimberlite correct certificate ' || about
             -- Typed dollars would reveal the corrected price, by their difference from the earlier ones.
             WHEN duty_id = 'report_to_restate' AND (SELECT is_confidential FROM value_privacy)
@@ -293,8 +296,6 @@ SELECT participant, duty, about, due, partner, record, event, days_late,
               THEN 'Expect these goods, and check the ledger before you release them'
             WHEN duty_id = 'stock_to_compare' THEN 'Check whether these goods are in your opening stock before you confirm them' ||
               (SELECT iif(has_write_offs, '', '. If they are, sign a cert note with the exact text "in opening stock"') FROM rules_features)
-            WHEN duty_id = 'to_correct' AND EXISTS (SELECT 1 FROM certificates c WHERE c.key = about AND c.shipped IS NULL)
-              THEN 'Enter the shipment as a correction with --ship-date and --seal. If the goods never left, void the certificate'
             WHEN duty_id = 'to_expire'
                  AND EXISTS (SELECT 1 FROM certificates c WHERE c.key = about AND +c.state = 'issued' AND c.late_cause IS NOT NULL)
               THEN 'If the goods left in time, ship with --ship-date and --late-cause; otherwise record the expiry'

@@ -82,6 +82,14 @@ test('a wrong trader and a wrong value on a receipt are changed, and the trader 
   assert.match(await officer.open(`my/${number}`), /Receipt changed[^]*US\$8,000\.00[^]*Importing trader changed/);
 });
 
+test('the correction of a received certificate does not demand an original that cannot be printed', async () => {
+  const number = ship('IN-0000009', 'EC');
+  send('EC', {action: 'receipt.confirm', number});
+  await officer.signIn('IN');
+  await officer.openForm(number, 'details');
+  assert.match(await officer.review({[value]: '9000'}), /If the goods have not been received by the time/);
+});
+
 test('a wrong value on a re-export waits for the importer, who can refuse or sign', async () => {
   const number = ship('IN-0000002', 'EC', reexport('OPEN-IN-01'));
   send('EC', {action: 'cert.arrive', number});

@@ -175,6 +175,21 @@ test('a different shipment joins the rows to sign, until the answer is removed',
   assert.doesNotMatch(await browser.text(), /same shipment/);
 });
 
+test('a certificate that was recorded late shows no arrival after its receipt', async () => {
+  await browser.visit(`http://${network.nodes.IN}/certificate/AO-0000106-IN`);
+  await browser.find('.stages');
+  assert.match(
+      await browser.run('return document.querySelector(".stages").innerText'), /Arrived\s+Import confirmed\s+14 Mar/);
+});
+
+test('a trader’s list has the date of receipt, and not the day of its entry', async (context) => {
+  context.after(() => browser.signIn(network.nodes.IN, keyFile('IN', 'body-IN-AUTHORITY')));
+  await browser.signIn(network.nodes.IN, keyFile('IN', 'trader-IN-TRADER-01'));
+  await browser.visit(`http://${network.nodes.IN}/my?all=received`);
+  const rows = await cellsIn(browser, '#received tbody tr');
+  assert.match(rows.find(([shipment]) => shipment.includes('0000106')).join(), /14 Mar 2007/);
+});
+
 test('a blanked date of receipt makes a changed row', async () => {
   assert.match(await review(arrivals, arrival(101), arrival(105, {received: ''})), /^0 1 1 /);
   assert.match((await cellsIn(browser, '.changed-rows tbody tr')).join(), /AO-0000105-IN.*still counts 105\.37 ct/s);
@@ -303,4 +318,20 @@ test('the reason is typed once for a file that is signed in parts', async () => 
   await browser.press('Sign 250 certificates');
   await browser.see('sign the next part');
   assert.deepEqual(described(await sign('Sign 1 certificate')), [`cert.issue IN-0001250 ${reason}`]);
+});
+
+test('a changed row leads to its pending correction, and not to a new one', async () => {
+  const number = 'AO-0000101-IN';
+  send('CLOCK', {action: 'clock.advance', to: '2007-08-01T12:00:00Z'});
+  send('IN', {action: 'correct.certificate', number, usd: '9500.00', with_receipt: true, cause: 'as invoiced'});
+  await review(arrivals, arrival(101).replace('9000.00', '9500.00'));
+  const text = await browser.run('return document.querySelector(".changed-rows").innerText');
+  assert.match(text, /If the pending correction covers this difference, wait for its signatures/);
+  assert.doesNotMatch(text, /correct the ledger|Correct a mistake/);
+  assert.equal(await hrefOf('.changed-rows td:last-child a'), `/correct?id=${number}-C1`);
+});
+
+test('the advice for an unknown number is to ask the exporting authority before any report', async () => {
+  await review('Certificate number,Date of receipt,Carats,Parcels', 'BW-0000999,2007-08-01,10.00,1');
+  assert.match(await browser.text(), /hold the goods and ask the exporting authority\. Report the certificate only if/);
 });

@@ -21,6 +21,9 @@ export async function rowsAt(node, query) {
   return JSON.parse(body).rows;
 }
 
+/// Returns the date of an earlier day, for a network that follows the real clock.
+export const daysAgo = (days) => new Date(Date.now() - days * 86_400_000).toISOString().slice(0, 10);
+
 export function keyFile(participant, key) {
   return `${network.home}/keys/${participant}/${key}.key`;
 }

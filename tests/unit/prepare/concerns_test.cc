@@ -10,6 +10,7 @@
 #include "node/prepare/advice.h"
 #include "node/prepare/preparer.h"
 #include "tests/unit/prepare/concern_fixture.h"
+#include "tests/unit/rules_4/partial_world.h"
 #include "tests/world/ledger.h"
 
 namespace kimberlite::prepare {
@@ -81,6 +82,19 @@ TEST(Concerns, AnEventThatIsEnteredLateIsAssessedOnItsOwnDate) {
   const auto on = [&](std::int32_t day) {
     return concern_codes(
         advice_for(world, "EC", test::with(test::confirm(kNumber, "EC"), {{"receipt_day", day}})).concerns);
+  };
+  EXPECT_EQ(on(expiry_day), ConcernCodes{});
+  EXPECT_EQ(on(expiry_day + 1), ConcernCodes{"check expired_in_transit"});
+}
+
+TEST(Concerns, APaperConfirmationIsAssessedOnItsOwnDate) {
+  test::World world = ledger::partial_world();
+  accept(world, test::office_key("BW"), test::production(world, kNumber, "AO"), test::ship(kNumber));
+  const std::int32_t expiry_day = world.state().certificate(kNumber).expiry_day();
+  world.advance_days(test::kValidityDays + 10);
+  const auto on = [&](std::int32_t day) {
+    return concern_codes(
+        advice_for(world, "BW", test::with(ledger::record_receipt(world, kNumber), {{"receipt_day", day}})).concerns);
   };
   EXPECT_EQ(on(expiry_day), ConcernCodes{});
   EXPECT_EQ(on(expiry_day + 1), ConcernCodes{"check expired_in_transit"});

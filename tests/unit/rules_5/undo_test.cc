@@ -209,6 +209,7 @@ TEST_F(Undoing, ARefusalNamesTheCorrectionThatWouldWork) {
   by("EC", undo("refusal"));
   advises(office_key("BW"), void_certificate(kNumber), "correct.cancel");
   by("EC", hold(kNumber));
+  advises(office_key("EC"), confirm(kNumber, "EC", kWeight + 50'000), "refuse them (event receipt.refuse)");
   by("BW", correct(kNumber, kWeight + 50'000));
   advises(office_key("EC"), confirm(kNumber, "EC", kWeight + 50'000), "BW-0000001-C2 has not taken effect");
   advises(office_key("BW"), event_of(production(world, "BW-0000002", "HK")), "enter CN");

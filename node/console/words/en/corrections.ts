@@ -127,6 +127,7 @@ export const correctionTexts = {
   correct_late_record:
       'This certificate can now be recorded only as a correction. Check your typing, keep the printed dates and ' +
       'origins, and fill in “{field}”.',
+  refused_late: 'The date is in the past. Give the reason for the late entry, or correct the date.',
   refused_past_shipment:
       'A restriction stops these goods. If they left before it began, enter the shipment date as a correction.',
   correct_lower_lot: 'Take less from this lot',
@@ -168,8 +169,8 @@ export const correctionTexts = {
   changed_signed: 'Signed by the buyer',
   correct_print_title: 'The printed original will be out of date',
   correct_print_text:
-      'A scan of revision {before} will read “Corrected”. Once the correction is in effect, the issuing office must' +
-      ' print revision {after} and send it to the destination.',
+      'A scan of revision {before} will read “Corrected”. If the goods have not been received by the time the ' +
+      'correction is in effect, the issuing office must print revision {after} and send it to the destination.',
   correct_receipt_title: 'A printed import receipt will be out of date',
   correct_receipt_text: 'A bank that checks it will see that it was changed or withdrawn.',
   correct_name_kept:

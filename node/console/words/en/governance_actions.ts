@@ -58,7 +58,7 @@ export const governanceActionTexts = {
   do_notice_nonreporting: 'Give notice that statistics are missing',
   do_observer_admit: 'Admit an observer',
   do_observer_leave: 'Give up observer status',
-  do_participant_add_unconnected: 'Add participants that do not use this ledger',
+  do_participant_add_unconnected: 'List participants as using paper',
   do_participant_admit: 'Admit a participant',
   do_participant_merge: 'Agree to a merger of two participants',
   do_participant_receipts: 'Choose who must confirm imports',

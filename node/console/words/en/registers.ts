@@ -62,6 +62,7 @@ export const registerTexts = {
   register_changed_title_one: '1 changed row',
   register_changed_text:
       'An import never changes these entries. If the file is right, correct the ledger. Otherwise, edit the file.',
+  register_changed_pending: 'If the pending correction covers this difference, wait for its signatures.',
   register_line_heading: 'Line',
   register_differs: 'What differs',
   register_listed: 'Listed',

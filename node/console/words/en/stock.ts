@@ -65,8 +65,9 @@ export const stockTexts = {
   allocation_scope: 'If the trader’s own lots suffice, only those are counted. Otherwise, all matching lots are.',
   allocation_excluded: 'This excludes {weight} that are stopped or blocked.',
   allocation_short:
-      'The matching stock is {missing} short: only {weight} can be allocated. Check the weight, the origins and ' +
-      'the date, and that every import is confirmed.',
+      'The matching stock is {missing} short: only {weight} can be allocated. Check the weight and the date, and ' +
+      'that every import is confirmed. A lot gives at most the weight that was received. It is allocated only if you ' +
+      'declare all of its origins, but you can also name it as a source.',
   allocation_too_many:
       'This weight needs more lots than one entry can list. Enter at most {weight} now, and the rest separately.',
   allocation_needs_input: 'Enter the weight and the origin to see the lots.',
