@@ -2,7 +2,8 @@
 set(manual "${CMAKE_SOURCE_DIR}/deploy/manual")
 
 foreach(page IN ITEMS tutorial guides/officers-command-line guides/corrections guides/registers guides/statistics
-        guides/traders guides/auditors guides/governance guides/documents guides/few-governments guides/origins)
+        guides/traders guides/auditors guides/governance guides/documents guides/few-governments guides/paper-trade
+        guides/origins guides/stock)
   get_filename_component(name "${page}" NAME)
   add_test(NAME manual.${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/manual.py" run "${manual}/${page}.md" "${CMAKE_BINARY_DIR}")
   set_tests_properties(manual.${name} PROPERTIES LABELS manual)

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Trade with participants that are not connected, an embargo, and South Africa's connection. The officers' commands are
-# those of the guides few-governments.md, governance.md and stock.md.
+# those of the guides paper-trade.md, governance.md and stock.md.
 # shellcheck disable=SC2154 # ministries sources this file, and defines $folder.
 
 # goods CARATS: prints the options that describe a shipment.
