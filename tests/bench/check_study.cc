@@ -281,7 +281,7 @@ bool study_check(const CheckStudy& study, const std::vector<Daemon>& daemons, Re
                                   .clock = "replay",
                                   .begin = test::kGenesisTime,
                                   .members_only = true,
-                                  .rules = kNewestRulesVersion,
+                                  .rules = daemons.size() > 1 ? kLastRulesOfBaseline : kNewestRulesVersion,
                                   .daemon = daemons.back().path});
   std::vector<cli::NodeAddress> nodes{network.address("BW")};
   start_with_current_tables(network, nodes.front());

@@ -25,8 +25,6 @@ namespace {
 /// More rows than an import accepts, but fewer than a sheet can have.
 constexpr std::size_t kTooManyRows = 1'040'000;
 constexpr int kExitRefused = 2;
-/// The newest rules version of release 0.5.0.
-constexpr std::uint32_t kLastRulesOfBaseline = 5;
 
 /// Returns the headings for row 0, and a valid certificate for any other row.
 std::vector<std::string> register_row(std::size_t row) {

@@ -13,6 +13,9 @@
 
 namespace kimberlite::bench {
 
+/// The newest rules version of release 0.5.0, under which a study compares this build with it.
+inline constexpr std::uint32_t kLastRulesOfBaseline = 5;
+
 /// A daemon that a study measures. A study takes this build's daemon first, and optionally a baseline.
 struct Daemon {
   const char* name;  ///< The name in the report.
