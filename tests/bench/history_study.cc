@@ -230,9 +230,8 @@ class History {
     return median(local);
   }
 
-  /// Starts the new node without the folder `removed`, and stops it once its tables are current.
-  HistoryTimes start_without(const std::filesystem::path& removed) {
-    remove_all(removed);
+  /// Starts the new node, and stops it once its tables are current.
+  HistoryTimes run_new_node() {
     const auto start = Clock::now();
     network_.start(new_node());
     wait_for_log(new_node());
@@ -248,10 +247,12 @@ class History {
     std::vector<double> tables;
     std::vector<double> rebuilds;
     for (int round = 0; round < kHistoryRounds; ++round) {
-      const HistoryTimes joined = start_without(data(new_node()));
+      network_.wipe(new_node());
+      const HistoryTimes joined = run_new_node();
       logs.push_back(joined.log);
       tables.push_back(joined.tables);
-      rebuilds.push_back(start_without(data(new_node()) / "tables").tables);
+      remove_all(data(new_node()) / "tables");
+      rebuilds.push_back(run_new_node().tables);
     }
     times_.log = median(logs);
     times_.tables = median(tables);
@@ -272,7 +273,8 @@ class History {
       set_round_trip(peer_relay_, node, kNewNode, kDistantRoundTripMs);
     peer_relay_.limit_bandwidth(kNewNode, kSlowLink.bytes_per_s);
     const std::uint64_t before = bytes_sent_to_new_node();
-    const double seconds = start_without(data(new_node())).tables;
+    network_.wipe(new_node());
+    const double seconds = run_new_node().tables;
     print_slow_link("a new node", {seconds, bytes_sent_to_new_node() - before}, entry_bytes_);
   }
 
