@@ -5,8 +5,9 @@ import {after, test} from 'node:test';
 
 import {goods, Officer} from './corrections/officer.mjs';
 import {Browser} from './support/browser.mjs';
+import {fillCertificate} from './support/certificate_form.mjs';
 import {startNetwork} from './support/network.mjs';
-import {issue, kimberlite, rowsAt} from './support/office.mjs';
+import {issue, kimberlite, rowsAt, send} from './support/office.mjs';
 
 const lot = '\n[[lots]]\nlot = "OPEN-AE"\nholder = "AE"\norigin = "GH"\ncarats = "500.00"\n';
 const {home, nodes: {EC: node}} = await startNetwork({
@@ -42,8 +43,30 @@ const reexport = {
 };
 issue('AE-0000001', 'IN', {...reexport, ...goods('100.00')});
 
-issue('EC-0000001', 'AE', goods('70.00'));
-kimberlite('ship', 'EC-0000001', '--seal', 'S-1', '--yes');
+const consignee = {
+  consignee_name: 'Sample Gems LLC'
+};
+
+/// Types a recent consignee’s name into the open form. Returns the destination and trader that the form adds.
+async function filledInForConsignee() {
+  await browser.find('form.certificate');
+  await officer.fill({...consignee, parcels: '1'});
+  return officer.valuesOf('importer', 'importer_trader');
+}
+
+test('before the departure, a consignee’s name fills in its trader', async () => {
+  await officer.signIn('EC');
+  await officer.open('new');
+  const traders = {exporter_trader: 'EC-TRADER-01', importer_trader: 'AE-TRADER-01'};
+  await fillCertificate(
+      browser, {importer: 'AE', origin: 'EC', carats: '70.00', usd: '8000.00', parcels: '2', ...traders, ...consignee});
+  await browser.press('Continue');
+  await browser.click('.review button.primary');
+  await browser.see('Signatures verified');
+  kimberlite('ship', 'EC-0000001', '--seal', 'S-1', '--yes');
+  await officer.open('new');
+  assert.deepEqual(await filledInForConsignee(), ['United Arab Emirates', 'AE-TRADER-01']);
+});
 
 test('a proposal gets the longer notice, and its review shows the consequences', async () => {
   await officer.signIn('BW', 'root');
@@ -91,6 +114,12 @@ test('an exporter records the leaver’s confirmation, whose price is no longer 
   assert.equal(certificate.received_centicarats, 6998);
 });
 
+test('a consignee’s name no longer fills in the leaver’s trader', async () => {
+  await officer.open('new');
+  await browser.press('Start again');
+  assert.deepEqual(await filledInForConsignee(), ['United Arab Emirates', '']);
+});
+
 test('the leaver’s page shows that its keys are suspended, and its totals partial', async () => {
   assert.match(await officer.open('participant/AE'), /Returned to paper\s+30 Mar 2007[^]+totals are incomplete/);
   await officer.open('participant/AE?list=keys');
@@ -108,4 +137,21 @@ test('after its return, its stock page shows what closed', async () => {
   await officer.open('stock');
   await browser.find('#stock-totals');
   assert.match(await browser.text(), /Closed on returning to paper\s+400\.00 ct\s+Remaining\s+150\.00 ct/);
+});
+
+test('after a merger, the successor encrypts a receipt’s price to its own viewing key', async () => {
+  issue('BW-0000001', 'GH', goods('20.00'));
+  kimberlite('ship', 'BW-0000001', '--seal', 'S-2', '--yes');
+  // The two keys now have different serial numbers.
+  kimberlite('key', 'rotate-viewing', '--as', 'EC', '--yes');
+  for (const code of ['GH', 'EC']) send(code, {action: 'participant.merge', code: 'GH', into: 'EC'});
+  await officer.signIn('EC');
+  await officer.open('certificate/BW-0000001');
+  await browser.act('receipt.confirm');
+  await browser.find('[name=value_cents]');
+  await officer.fill({weight_centicarats: '20.00', value_cents: '7990', parcels: '2'});
+  await browser.press('Continue');
+  await sign();
+  const [certificate] = await rowsAt(node, 'certificates?key=BW-0000001');
+  assert.equal(certificate.received_centicarats, 2000);
 });
