@@ -456,11 +456,13 @@ CommandResult list(const Context& context, const ListOptions& options) {
 
 /// Returns the envelope's outcome from the first node that has it. Several nodes may be needed, because only the node
 /// that refused an envelope remembers the refusal. If no node has the envelope and some node failed to respond, returns
-/// the first error.
-Result<v1::GetEnvelopeResponse> find_envelope(const ClientConfig& config, std::int64_t timeout_ms, const Digest& id) {
+/// the first error. Sets `has_current_node` if a node that it asked is up to date.
+Result<v1::GetEnvelopeResponse> find_envelope(const ClientConfig& config, std::int64_t timeout_ms, const Digest& id,
+                                              bool& has_current_node) {
   const auto find = [&](const NodeAddress& address) -> Result<v1::GetEnvelopeResponse> {
     NodeClient node(address, timeout_ms);
-    if (config.chain_id) TRY(node.checked_status(config.chain_id));
+    TRY_ASSIGN(const auto status, node.checked_status(config.chain_id));
+    has_current_node = has_current_node || status.progressing();
     return node.envelope(id);
   };
   const auto rank = [](const Result<v1::GetEnvelopeResponse>& response) {
@@ -476,7 +478,8 @@ CommandResult show_envelope_outcome(const Context& context, const std::string& i
     return fail(Reason::BAD_REQUEST, "ID", "this is not an envelope id",
                 "Specify the 64 hexadecimal digits that were printed when the event was submitted.");
   TRY_ASSIGN(const auto config, load_client_config(context.options));
-  TRY_ASSIGN(const auto response, find_envelope(config, context.timeout_ms(), *id));
+  bool has_current_node = false;
+  TRY_ASSIGN(const auto response, find_envelope(config, context.timeout_ms(), *id, has_current_node));
   const std::map<int, std::pair<std::string, ExitCode>> outcomes{
       {v1::OUTCOME_FINAL, {"accepted", ExitCode::kOk}},
       {v1::OUTCOME_REFUSED, {"refused", ExitCode::kRefused}},
@@ -503,7 +506,11 @@ CommandResult show_envelope_outcome(const Context& context, const std::string& i
     fields.add("message", refusal.message());
     fields.print(context.out);
     if (known == outcomes.end())
-      context.out << "\nThe event is not recorded. Run its command again, with the date on which the step happened.\n";
+      context.out
+          << (has_current_node
+                  ? "\nThe event is not recorded. Run its command again, with the date on which the step happened.\n"
+                  : "\nCannot tell whether the event is recorded, because the nodes may be out of date. Ask again when "
+                    "the network is back.\n");
   }
   return known == outcomes.end() ? ExitCode::kNotFound : known->second.second;
 }
