@@ -6,6 +6,7 @@
 
 #include "cli/event/confirmation.h"
 #include "cli/nodes/any_node.h"
+#include "cli/signing/dry_run_ledger.h"
 #include "kimberlite/v1/genesis.pb.h"
 #include "proto/base/wall_clock.h"
 
@@ -40,6 +41,18 @@ RemoteState::Fetch EventSession::records(const std::string& party) {
     if (!status) return fail(Reason::UNAVAILABLE, key, "no node responded");
     return submitter.record(key, party);
   };
+}
+
+Result<Verdict> EventSession::predict_verdict(const SignedBytes& envelope) const {
+  std::optional<NodeAddress> responding_node;
+  const auto current = call_any_node(attachments.empty() ? config : attachments.signer_config(), context.timeout_ms(),
+                                     [&](NodeClient& node) {
+                                       responding_node = node.address();
+                                       return node.status();
+                                     });
+  TRY(current);
+  NodeClient node(*responding_node, context.timeout_ms());
+  return DryRunLedger(node, genesis, *current).submit(envelope, {});
 }
 
 bool EventSession::asks() const {

@@ -32,6 +32,8 @@ struct EventSession {
   Signers signers() { return {wallet, genesis, status ? &ledger : nullptr}; }
   /// Returns a function that reads uncached records through the node of `party`. Offline, it fails with UNAVAILABLE.
   RemoteState::Fetch records(const std::string& party);
+  /// Applies the envelope to a node's current state, without sending it. Fails with the errors of the nodes.
+  [[nodiscard]] Result<Verdict> predict_verdict(const SignedBytes& envelope) const;
   /// Returns true if the rules version is only that of the genesis document.
   [[nodiscard]] bool assumes_rules() const { return !status && arguments.rules == 0; }
   [[nodiscard]] bool will_send() const { return !arguments.dry_run && arguments.save.empty(); }

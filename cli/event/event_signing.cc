@@ -253,11 +253,9 @@ Result<SignedEvent> sign_draft(EventSession& session, EventDraft& draft) {
   return result;
 }
 
-Result<void> review_signed_file(EventSession& session, SignedEvent& file) {
-  CommandPreparer command{session, file, office_audience(session.config, session.context.timeout_ms())};
-  const auto review = [&](const auto& view) { return command.preparer.review_signed(view, file.party, file.event); };
-  TRY_ASSIGN(file.review, command.read(review));
-  return {};
+Result<prepare::Review> review_signed(EventSession& session, const SignedEvent& subject, const v1::Event& shown) {
+  CommandPreparer command{session, subject, office_audience(session.config, session.context.timeout_ms())};
+  return command.read([&](const auto& view) { return command.preparer.review_signed(view, subject.party, shown); });
 }
 
 bool can_move_write_offs(std::string_view event) {

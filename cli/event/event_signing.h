@@ -1,7 +1,9 @@
 // Has a command's event reviewed by prepare::Preparer, and then encrypts and signs it. Not thread-safe.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,6 +29,8 @@ struct SignedEvent {
   bool is_encrypted = false;              ///< whether this command has encrypted the value of `event`
   SignedBytes envelope = {};              ///< empty if the review has a refusal
   std::filesystem::path retry_file = {};  ///< empty unless the event has an encrypted value and will be sent
+  /// The ledger's date when an earlier command signed the envelope, in days since 1970-01-01. Unset for a new one.
+  std::optional<std::int32_t> first_signed = {};
   /// The client's own warnings, which are already printed, such as that the event would halt the network.
   std::vector<std::string> cautions = {};
 
@@ -40,8 +44,9 @@ struct SignedEvent {
 /// price in a text, and with WRONG_STATE for any other stop.
 Result<SignedEvent> sign_draft(EventSession& session, EventDraft& draft);
 
-/// Sets the review of an event from a file. Fails with the errors of the nodes.
-Result<void> review_signed_file(EventSession& session, SignedEvent& file);
+/// Returns the review of an event that another command has signed. `shown` is that event, with any prices that the
+/// signer can open. Fails with the errors of the nodes.
+Result<prepare::Review> review_signed(EventSession& session, const SignedEvent& subject, const v1::Event& shown);
 
 /// Returns true if the event's command has the option --move-write-offs.
 bool can_move_write_offs(std::string_view event);

@@ -1,26 +1,19 @@
 #include "cli/event/event_submission.h"
 
-#include <absl/strings/str_replace.h>
-
-#include <algorithm>
 #include <filesystem>
 #include <utility>
 
 #include "cli/event/confirmation.h"
+#include "cli/event/earlier_attempt.h"
 #include "cli/event/event_review.h"
-#include "cli/event/pending_envelopes.h"
+#include "cli/event/pending_envelope.h"
 #include "cli/event/price_encryption.h"
 #include "cli/home/files.h"
-#include "cli/nodes/any_node.h"
 #include "cli/nodes/record_pages.h"
-#include "cli/signing/dry_run_ledger.h"
 #include "kimberlite/v1/envelope.pb.h"
 #include "kimberlite/v1/recording.pb.h"
-#include "node/facts/corrected_fields.h"
-#include "node/ledger/transaction.h"
 #include "node/prepare/corrections/review.h"
 #include "node/prepare/warnings/trader_warnings.h"
-#include "proto/base/civil_time.h"
 #include "proto/base/json_object.h"
 #include "proto/genesis/genesis_copy.h"
 #include "proto/messages/binary_file.h"
@@ -60,70 +53,17 @@ Result<RefusalText> as_ledgers_refusal(const Error& error) {
   return RefusalText{std::string(reason_name(error.reason)), error.field, error.message};
 }
 
-Result<Verdict> predict_verdict(const EventSession& session, const SignedBytes& envelope) {
-  const ClientConfig& nodes = session.attachments.empty() ? session.config : session.attachments.signer_config();
-  std::optional<NodeAddress> responding_node;
-  const auto status = call_any_node(nodes, session.context.timeout_ms(), [&](NodeClient& node) {
-    responding_node = node.address();
-    return node.status();
-  });
-  TRY(status);
-  NodeClient node(*responding_node, session.context.timeout_ms());
-  return DryRunLedger(node, session.genesis, *status).submit(envelope, {});
-}
-
-/// Returns whether a correction has undone the step that an earlier envelope with this event entered.
-bool was_undone(EventSession& session, const SignedEvent& subject, const Digest& envelope_id) {
-  const std::string number = event_certificate_number(subject.event);
-  if (number.empty() || !has_feature(session.rules_version, RulesFeature::kCorrections)) return false;
-  const auto undoes = [&](const v1::CorrectionRecord& correction) {
-    return std::ranges::count(correction.undone(), envelope_id.view(), &v1::HistoryLine::envelope_id) > 0;
-  };
-  const auto search = [&](const StateReader& state) {
-    const auto certificate = ledger::Transaction(state).find<v1::CertificateRecord>(number);
-    return certificate &&
-           std::ranges::any_of(facts::applied_corrections(state, certificate->last_correction()), undoes);
-  };
-  return session.ledger.read_stored(subject.party, search).value_or(false);
-}
-
-/// Returns the error for an entry without a date whose first envelope has expired. A new one would date it today.
-Error date_needed(const SignedBytes& expired, const google::protobuf::FieldDescriptor& date) {
-  const std::string option = "--" + absl::StrReplaceAll(json_name(date), {{"_", "-"}});
-  const bool needs_cause = date.containing_type()->FindFieldByName("late_cause") != nullptr;
-  return {Reason::BAD_DATES, option,
-          "you signed this on " + format_date(day_of(time_of_signing(expired))) + ", but it was never recorded",
-          "Give its date with " + option + (needs_cause ? ", and the reason for the delay with --late-cause" : "") +
-              ". If it happened today, run the command again as it is."};
-}
-
-/// If an earlier command sent the same event and got no outcome, sends that envelope instead.
-Result<Verdict> submit_once(EventSession& session, const SignedEvent& subject, const PendingEnvelopes& pending) {
-  const SignedBytes& envelope = subject.envelope;
-  if (const auto before = pending.find_equivalent(envelope); before && !was_undone(session, subject, before->id)) {
-    session.context.err
-        << "You signed this event earlier, but no response arrived. Resending the original envelope, so the "
-           "event is recorded only once.\n";
-    auto verdict = session.submitter.submit(*before, subject.party);
-    if (!verdict) return verdict;
-    pending.remove(envelope);
-    // If the earlier envelope is refused as expired, it was never accepted, because the ledger recognizes an accepted
-    // envelope at any age. Only then is it safe to send the new envelope.
-    if (!verdict->refusal || verdict->refusal->reason != reason_name(Reason::ENVELOPE_EXPIRED)) return verdict;
-    if (const auto* date = pending.omitted_date()) {
-      forget_retry(subject);
-      return std::unexpected(date_needed(*before, *date));
-    }
-  }
+/// Sends the envelope, and keeps it for a repeated command until its outcome is known.
+Result<Verdict> submit_and_keep(EventSession& session, const SignedEvent& subject, const PendingEnvelope& pending) {
   auto kept = keep_for_retry(subject);
-  if (kept) kept = pending.add(envelope);
+  if (kept) kept = pending.store(subject.envelope);
   if (!kept)
     session.context.err
         << "warning: could not save a copy of the envelope. If no response arrives, check the outcome with "
            "`kimberlite tx` before you send the event again. "
         << kept.error().to_string() << '\n';
-  auto verdict = session.submitter.submit(envelope, subject.party);
-  if (verdict) pending.remove(envelope);
+  auto verdict = session.submitter.submit(subject.envelope, subject.party);
+  if (verdict) pending.remove();
   return verdict;
 }
 
@@ -155,22 +95,22 @@ void reword_refusal(const EventSession& session, const SignedEvent& refused, Ref
 }
 
 /// Sends the envelope if the user agrees. `pending` is null for a signed file, which is safe to send again.
-Result<Delivery> confirm_and_send(EventSession& session, SubmittedEvent& result, const PendingEnvelopes* pending) {
+Result<Delivery> confirm_and_send(EventSession& session, SubmittedEvent& result, const PendingEnvelope* pending) {
   // A refused publication would still have shown the findings to a node, and a refused document its file.
   const bool discloses =
       (session.values && event_name(result.event) == "review.publish") || !session.attachments.empty();
-  if (session.arguments.dry_run || (discloses && pending != nullptr && !pending->find_equivalent(result.envelope))) {
-    TRY_ASSIGN(result.verdict, predict_verdict(session, result.envelope));
+  if (session.arguments.dry_run || (discloses && pending != nullptr && !result.first_signed)) {
+    TRY_ASSIGN(result.verdict, session.predict_verdict(result.envelope));
     if (session.arguments.dry_run || result.verdict.refusal) return Delivery::kDecided;
   }
   if (session.asks() && !confirm_sending(session.context, result.review.advice)) return Delivery::kDeclined;
   TRY(session.attachments.upload());
-  TRY_ASSIGN(result.verdict, pending != nullptr ? submit_once(session, result, *pending)
+  TRY_ASSIGN(result.verdict, pending != nullptr ? submit_and_keep(session, result, *pending)
                                                 : session.submitter.submit(result.envelope, result.party));
   session.ledger.invalidate_all();
-  forget_retry(result);
   if (result.verdict.refusal) {
     if (pending != nullptr) reword_refusal(session, result, *result.verdict.refusal);
+    if (pending != nullptr) advise_on_refused_attempt(*pending, result, *result.verdict.refusal);
     return Delivery::kDecided;
   }
   const auto stored = [&](const StateReader& state) {
@@ -187,17 +127,18 @@ Result<Delivery> confirm_and_send(EventSession& session, SubmittedEvent& result,
 
 Result<Delivery> deliver_draft(EventSession& session, const EventDraft& draft, SubmittedEvent& result) {
   const EventArguments& arguments = session.arguments;
+  const PendingEnvelope pending(std::filesystem::path(session.context.options.home) / "unanswered", draft, result);
+  const bool needs_no_event = result.review.repeated || session.attachments.needs_no_event();
+  if (session.will_send() && !needs_no_event) TRY(resume_earlier_attempt(session, pending, result));
+  show_completion(session.context, result.review);
   if (result.review.refusal) {
     if (result.review.allocation) TRY(session.submitter.check_records_current());
     TRY_ASSIGN(result.verdict.refusal, as_ledgers_refusal(*result.review.refusal));
     return Delivery::kDecided;
   }
-  const PendingEnvelopes pending(std::filesystem::path(session.context.options.home) / "unanswered", draft.event,
-                                 draft.typed);
-  if (arguments.save.empty() && (result.review.repeated || session.attachments.needs_no_event())) {
+  if (arguments.save.empty() && needs_no_event) {
     // An earlier command that got no response has taken effect, so its envelope must not replace a later one.
-    if (!arguments.dry_run) pending.remove(result.envelope);
-    forget_retry(result);
+    if (!arguments.dry_run) pending.remove();
     if (result.review.repeated) return Delivery::kRepeatedCorrection;
     if (!arguments.dry_run) {
       TRY(session.attachments.upload());
@@ -220,7 +161,6 @@ Result<Delivery> deliver_draft(EventSession& session, const EventDraft& draft, S
 Result<SubmittedEvent> submit_draft(EventSession& session, EventDraft draft) {
   TRY_ASSIGN(SignedEvent subject, sign_draft(session, draft));
   SubmittedEvent result{std::move(subject)};
-  show_completion(session.context, result.review);
   TRY_ASSIGN(result.delivery, deliver_draft(session, draft, result));
   if (result.verdict.refusal) name_obstacles(session, result, true, *result.verdict.refusal);
   return result;
@@ -241,7 +181,7 @@ Result<SubmittedEvent> submit_signed_file(EventSession& session, const std::stri
                          .event = events[own],
                          .envelope = {opened->signed_bytes(), opened->id()}}};
   // Concerns may have arisen since the file was signed.
-  TRY(review_signed_file(session, result));
+  TRY_ASSIGN(result.review, review_signed(session, result, result.event));
   for (const v1::Event& event : events) show_event(session, result, event, nullptr);
   result.correction = show_effects(session, result, nullptr);
   TRY_ASSIGN(result.delivery, confirm_and_send(session, result, nullptr));

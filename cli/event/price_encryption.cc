@@ -1,10 +1,9 @@
 #include "cli/event/price_encryption.h"
 
 #include <algorithm>
-#include <system_error>
 #include <utility>
 
-#include "cli/event/pending_envelopes.h"
+#include "cli/event/pending_envelope.h"
 #include "cli/home/files.h"
 #include "cli/nodes/proven_records.h"
 #include "kimberlite/v1/confidential.pb.h"
@@ -117,11 +116,6 @@ Result<void> keep_for_retry(const SignedEvent& subject) {
   if (subject.retry_file.empty()) return {};
   TRY(make_folder(subject.retry_file.parent_path()));
   return replace_output_file(subject.retry_file, serialize_canonical(subject.event));
-}
-
-void forget_retry(const SignedEvent& subject) {
-  std::error_code ignored;
-  if (!subject.retry_file.empty()) std::filesystem::remove(subject.retry_file, ignored);
 }
 
 }  // namespace kimberlite::cli

@@ -19,7 +19,5 @@ Result<void> encrypt_reviewed(EventSession& session, const EventDraft& draft, Si
 /// Saves the encrypted event in the home folder's unanswered/. Seeds are random, so a repeated command would otherwise
 /// sign a different event, and both could take effect. Call it before sending. Fails with STORE_IO.
 Result<void> keep_for_retry(const SignedEvent& subject);
-/// Deletes the saved event. Call it once the outcome is known.
-void forget_retry(const SignedEvent& subject);
 
 }  // namespace kimberlite::cli

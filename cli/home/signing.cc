@@ -29,15 +29,6 @@ SignedBytes sign_events(const Digest& chain_id, const Signer& signer, std::span<
   return result;
 }
 
-TimeMs time_of_signing(const SignedBytes& envelope) {
-  v1::SignedEnvelope signed_envelope;
-  v1::Envelope content;
-  const bool parses =
-      signed_envelope.ParseFromString(envelope.bytes) && content.ParseFromString(signed_envelope.payload());
-  KIMBERLITE_ASSERT(parses, "a node has judged the envelope's expiry");
-  return TimeMs{content.not_after_ms() - kNotAfterMs};
-}
-
 std::int32_t local_civil_day() {
   const std::time_t now = std::time(nullptr);
   std::tm local{};

@@ -33,8 +33,6 @@ SignedBytes sign_event(const Digest& chain_id, const Signer& signer, const v1::E
 /// kEnvelopeEventsMax events.
 SignedBytes sign_events(const Digest& chain_id, const Signer& signer, std::span<const v1::Event> events,
                         TimeMs not_after, const std::string& nonce);
-/// Returns the ledger's time when this client signed an envelope that is valid for kNotAfterMs. REQUIRES: it parses.
-TimeMs time_of_signing(const SignedBytes& envelope);
 /// Returns today's date in the local time zone, as days since 1970-01-01.
 std::int32_t local_civil_day();
 /// Returns 16 random bytes from the operating system.
