@@ -14,7 +14,8 @@ namespace kimberlite::cli {
 ///
 /// After that attempt has expired, the command may be meant for other goods or another day. It then fails once: with
 /// BAD_DATES if the attempt was never recorded and the user omitted its date, and with EXISTS_ALREADY if it was
-/// recorded and a second such event is possible. REQUIRES: the session is online.
+/// recorded and a second such event is possible. A write-off that was undone or moved gets the latter at any age.
+/// REQUIRES: the session is online.
 Result<void> resume_earlier_attempt(EventSession& session, const PendingEnvelope& pending, SignedEvent& subject);
 
 /// If `refused` is an earlier attempt without a date, adds how to enter it again under its date.

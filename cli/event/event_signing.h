@@ -21,19 +21,24 @@ namespace kimberlite::cli {
 /// The argument with further certificates, and the field of the error for one that needs its own decision.
 inline constexpr const char* kNumbersArgument = "NUMBERS";
 
+struct EarlierSigning {
+  std::int32_t day{};        ///< the ledger's date, in days since 1970-01-01
+  bool is_recorded = false;  ///< whether the envelope is known to be final
+};
+
 struct SignedEvent {
   std::string party;
   PublicKey key;
-  prepare::Review review = {};            ///< Its event has plaintext prices, unless it came from a file.
-  v1::Event event = {};                   ///< as in the envelope
-  bool is_encrypted = false;              ///< whether this command has encrypted the value of `event`
-  SignedBytes envelope = {};              ///< empty if the review has a refusal
-  std::filesystem::path retry_file = {};  ///< empty unless the event has an encrypted value and will be sent
-  /// The ledger's date when an earlier command signed the envelope, in days since 1970-01-01. Unset for a new one.
-  std::optional<std::int32_t> first_signed = {};
+  prepare::Review review = {};                 ///< Its event has plaintext prices, unless it came from a file.
+  v1::Event event = {};                        ///< as in the envelope
+  bool is_encrypted = false;                   ///< whether this command has encrypted the value of `event`
+  SignedBytes envelope = {};                   ///< empty if the review has a refusal
+  std::filesystem::path retry_file = {};       ///< empty unless the event has an encrypted value and will be sent
+  std::optional<EarlierSigning> earlier = {};  ///< set if an earlier command signed the envelope
   /// The client's own warnings, which are already printed, such as that the event would halt the network.
   std::vector<std::string> cautions = {};
 
+  [[nodiscard]] bool is_recorded() const { return earlier && earlier->is_recorded; }
   /// Prints a warning, and adds it to the cautions.
   void warn(const Context& context, std::string text);
 };

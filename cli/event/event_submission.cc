@@ -99,18 +99,18 @@ Result<Delivery> confirm_and_send(EventSession& session, SubmittedEvent& result,
   // A refused publication would still have shown the findings to a node, and a refused document its file.
   const bool discloses =
       (session.values && event_name(result.event) == "review.publish") || !session.attachments.empty();
-  if (session.arguments.dry_run || (discloses && pending != nullptr && !result.first_signed)) {
+  if (session.arguments.dry_run || (discloses && pending != nullptr && !result.earlier)) {
     TRY_ASSIGN(result.verdict, session.predict_verdict(result.envelope));
     if (session.arguments.dry_run || result.verdict.refusal) return Delivery::kDecided;
   }
-  if (session.asks() && !confirm_sending(session.context, result.review.advice)) return Delivery::kDeclined;
+  if (session.asks() && !result.is_recorded() && !confirm_sending(session.context, result.review.advice))
+    return Delivery::kDeclined;
   TRY(session.attachments.upload());
   TRY_ASSIGN(result.verdict, pending != nullptr ? submit_and_keep(session, result, *pending)
                                                 : session.submitter.submit(result.envelope, result.party));
   session.ledger.invalidate_all();
   if (result.verdict.refusal) {
     if (pending != nullptr) reword_refusal(session, result, *result.verdict.refusal);
-    if (pending != nullptr) advise_on_refused_attempt(*pending, result, *result.verdict.refusal);
     return Delivery::kDecided;
   }
   const auto stored = [&](const StateReader& state) {
@@ -125,9 +125,9 @@ Result<Delivery> confirm_and_send(EventSession& session, SubmittedEvent& result,
   return Delivery::kDecided;
 }
 
-Result<Delivery> deliver_draft(EventSession& session, const EventDraft& draft, SubmittedEvent& result) {
+Result<Delivery> deliver_draft(EventSession& session, const EventDraft& draft, const PendingEnvelope& pending,
+                               SubmittedEvent& result) {
   const EventArguments& arguments = session.arguments;
-  const PendingEnvelope pending(std::filesystem::path(session.context.options.home) / "unanswered", draft, result);
   const bool needs_no_event = result.review.repeated || session.attachments.needs_no_event();
   if (session.will_send() && !needs_no_event) TRY(resume_earlier_attempt(session, pending, result));
   show_completion(session.context, result.review);
@@ -146,6 +146,7 @@ Result<Delivery> deliver_draft(EventSession& session, const EventDraft& draft, S
     }
     return Delivery::kUnchangedDocument;
   }
+  if (result.is_recorded()) return confirm_and_send(session, result, &pending);
   show_event(session, result, result.review.event, &draft);
   result.correction = show_effects(session, result, &draft);
   if (arguments.dry_run || arguments.save.empty()) return confirm_and_send(session, result, &pending);
@@ -161,8 +162,11 @@ Result<Delivery> deliver_draft(EventSession& session, const EventDraft& draft, S
 Result<SubmittedEvent> submit_draft(EventSession& session, EventDraft draft) {
   TRY_ASSIGN(SignedEvent subject, sign_draft(session, draft));
   SubmittedEvent result{std::move(subject)};
-  TRY_ASSIGN(result.delivery, deliver_draft(session, draft, result));
-  if (result.verdict.refusal) name_obstacles(session, result, true, *result.verdict.refusal);
+  const PendingEnvelope pending(std::filesystem::path(session.context.options.home) / "unanswered", draft, result);
+  TRY_ASSIGN(result.delivery, deliver_draft(session, draft, pending, result));
+  if (!result.verdict.refusal) return result;
+  name_obstacles(session, result, true, *result.verdict.refusal);
+  advise_on_refused_attempt(pending, result, *result.verdict.refusal);
   return result;
 }
 
