@@ -42,7 +42,7 @@ file(GLOB table_sources CONFIGURE_DEPENDS tables/*.cc tables/custody/*.cc tables
 add_library(kimberlite_tables STATIC ${table_sources} "${CMAKE_BINARY_DIR}/generated/views.cc")
 target_link_libraries(kimberlite_tables
   PUBLIC kimberlite_proto kimberlite_access kimberlite_custody kimberlite_facts
-  PRIVATE kimberlite_warnings Boost::headers SQLite::SQLite3)
+  PRIVATE kimberlite_warnings Boost::headers SQLite3::SQLite3)
 
 file(GLOB office_sources CONFIGURE_DEPENDS office/*.cc office/*/*.cc)
 add_library(kimberlite_office STATIC ${office_sources})

@@ -1,6 +1,6 @@
 # The tests mirror the source tree, and each folder declares its own programs. See tests/README.md for how to run them.
 
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC guesses that a returned reference points into a temporary argument. The tests' keys are in a static cache.
   add_compile_options(-Wno-dangling-reference)
 endif()

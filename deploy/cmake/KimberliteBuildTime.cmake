@@ -24,12 +24,10 @@ endif()
 if(CMAKE_CXX_FLAGS_RELEASE STREQUAL -O2 AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   # This takes two thirds of the time of -O2.
   set(light_optimization -O1 -fno-inline-functions-called-once)
-  # These passes of GCC 12 do little for code that mostly calls functions. Without them, its guesses about uninitialized
-  # variables are false, so only the preset dev makes them.
-  if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-    list(APPEND light_optimization -fno-dse -fno-forward-propagate -fno-ipa-modref -fno-thread-jumps
-      -fno-tree-loop-optimize -fno-tree-pta -Wno-maybe-uninitialized)
-  endif()
+  # These passes do little for code that mostly calls functions. Without them, GCC's guesses about uninitialized variables
+  # are false, so only the preset dev makes them.
+  list(APPEND light_optimization -fno-dse -fno-forward-propagate -fno-ipa-modref -fno-thread-jumps
+    -fno-tree-loop-optimize -fno-tree-pta -Wno-maybe-uninitialized)
 endif()
 foreach(target IN LISTS coordinating_targets supporting_targets)
   target_compile_options(${target} PRIVATE ${light_optimization})

@@ -13,7 +13,6 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
   return()
 endif()
 
-cmake_policy(VERSION 3.25)
 set(commit unknown)
 # Without this check, a source tree that was unpacked inside another repository would get that repository's commit.
 if(EXISTS "${SOURCE}/.git")

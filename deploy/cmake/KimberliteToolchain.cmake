@@ -2,6 +2,15 @@
 # sanitizers or hardening.
 set(KIMBERLITE_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize=: \"address,undefined\" or \"thread\"")
 
+# Clang uses GCC's C++ library too, so this checks the library instead of the compiler.
+set(KIMBERLITE_GCC_MIN 16)
+try_compile(library_is_recent SOURCE_FROM_CONTENT library.cc
+  "#include <version>\nstatic_assert(_GLIBCXX_RELEASE >= ${KIMBERLITE_GCC_MIN});\nint main() {}\n" NO_CACHE)
+if(NOT library_is_recent)
+  message(FATAL_ERROR "Kimberlite needs GCC ${KIMBERLITE_GCC_MIN} or later, which ${CMAKE_CXX_COMPILER} does not use. "
+    "Put that GCC first on the PATH, or name it to Clang with --gcc-install-dir. Then delete ${CMAKE_BINARY_DIR}.")
+endif()
+
 find_program(KIMBERLITE_CCACHE ccache)
 if(KIMBERLITE_CCACHE)
   # ccache caches precompiled headers only with these sloppiness settings. Clang must also leave timestamps out of them,
@@ -23,15 +32,14 @@ add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 # Make __FILE__ relative to the repository root, so that assertion messages do not depend on the checkout's path.
 add_compile_options(-ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
 
+# Debian's Abseil includes <ciso646>, whose #warning is reported even though it is in a system header.
+add_compile_options(-Wno-cpp)
+
 # Warnings for the project's own code. Generated code and system headers are exempt.
 add_library(kimberlite_warnings INTERFACE)
 target_compile_options(kimberlite_warnings INTERFACE
   -Wall -Wextra -Wpedantic -Werror -Wshadow -Wnon-virtual-dtor -Wold-style-cast -Wcast-qual -Woverloaded-virtual
   -Wconversion -Wno-sign-conversion -Wno-missing-field-initializers)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # GCC 12 falsely reports overlapping copies in std::string's insert and operator+ at -O2 (GCC bug 105651).
-  target_compile_options(kimberlite_warnings INTERFACE -Wno-restrict)
-endif()
 
 if(KIMBERLITE_SANITIZE)
   add_compile_options(-fsanitize=${KIMBERLITE_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)

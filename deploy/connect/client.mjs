@@ -6,7 +6,7 @@
 // Example arguments: http://127.0.0.1:7300 BW keys/BW/body-BW-AUTHORITY.key BW-0000001
 //
 // NODE must be your own government's node, because it sees the price and encodes what you sign. Other nodes may follow
-// it, separated by commas, and get only the signed event. Requires only Node.js 18 or later.
+// it, separated by commas, and get only the signed event. Requires only Node.js 26 or later.
 import {createHash, createPrivateKey, createPublicKey, sign as signature} from 'node:crypto';
 import {existsSync, readFileSync, writeFileSync} from 'node:fs';
 

@@ -78,8 +78,8 @@ bool study_allocation(const AllocationStudy& study, ReportText& text) {
   const test::World world = test::new_world();
   const auto state = std::make_shared<StateChanges>(open_imports(world, study.lots));
   auto writer = value_or_throw(tables::LedgerTables::open(file, Digest()));
-  require(writer.add_genesis(world.state().records(), world.now()) &&
-              writer.add({{Height{1}, world.now(), LogIndex{0}, {}, state}}) && writer.finish_writing(),
+  const std::vector<tables::TableBlock> blocks = {{Height{1}, world.now(), LogIndex{0}, {}, state}};
+  require(writer.add_genesis(world.state().records(), world.now()) && writer.add(blocks) && writer.finish_writing(),
           "the tables could not be written");
   state->insert(world.state().records().begin(), world.state().records().end());
   const auto store = value_or_throw(storage::Store::open({folder.path() / "store", Digest(), *state}));

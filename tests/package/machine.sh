@@ -43,6 +43,26 @@ make_debian_13() {
   cp /etc/hosts /etc/resolv.conf "$1/etc/"
 }
 
+# install_tools FOLDER: gives that system GCC, CMake and Node.js from conda-forge, because Debian's are too old.
+install_tools() {
+  local package prefix tool
+  command -v micromamba >/dev/null || die "the test machine's tools come from conda-forge" "install micromamba"
+  for package in gxx_impl_linux-64=16 cmake=4.4 nodejs=26; do
+    prefix=/opt/${package%%[_=]*}
+    micromamba create -qy --prefix "$1$prefix" --relocate-prefix "$prefix" --channel conda-forge "$package"
+  done
+  ln -s /opt/cmake/bin/{cmake,cpack,ctest} /opt/nodejs/bin/{node,npm} "$1/usr/local/bin/"
+  # This GCC must build against Debian's libraries, and not against those that came with it.
+  micromamba remove -qy --prefix "$1/opt/gxx" --force sysroot_linux-64 kernel-headers_linux-64 libzlib zstd
+  rm "$1"/opt/gxx/lib/gcc/*/*/specs
+  for tool in cc gcc c++ g++; do
+    printf '#!/bin/sh\nexec /opt/gxx/bin/x86_64-conda-linux-gnu-%s --sysroot=/ "$@"\n' $tool >"$1/usr/local/bin/$tool"
+    chmod +x "$1/usr/local/bin/$tool"
+  done
+  echo /opt/gxx/lib >"$1/etc/ld.so.conf.d/00-gcc.conf"
+  ldconfig -r "$1"
+}
+
 # in_chroot FOLDER COMMANDS: runs the commands in /root of that system. Its mounts and processes end with them.
 in_chroot() {
   # shellcheck disable=SC2016 # The inner shell expands the arguments.

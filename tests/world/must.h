@@ -2,6 +2,7 @@
 // the error.
 #pragma once
 
+#include <expected>
 #include <source_location>
 #include <stdexcept>
 #include <string>
@@ -18,6 +19,13 @@ Result must(Result result, const std::source_location where = std::source_locati
   if (result) return result;
   if constexpr (requires { result.error().to_string(); }) throw_at(where, result.error().to_string());
   throw_at(where, "there is nothing");
+}
+
+/// Throws if `result` holds an error.
+template <typename Failure>
+void must(const std::expected<void, Failure>& result,
+          const std::source_location where = std::source_location::current()) {
+  if (!result) throw_at(where, result.error().to_string());
 }
 
 /// Returns the error in `result`, or throws if it holds a value.

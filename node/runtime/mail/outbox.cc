@@ -56,7 +56,7 @@ Result<std::int64_t> count_failed_messages(const std::filesystem::path& file) {
 template <typename... Values>
 Result<std::int64_t> Outbox::execute(std::string_view sql, const Values&... values) {
   TRY_ASSIGN(auto statement, database_.prepare(sql));
-  int place = 0;
+  [[maybe_unused]] int place = 0;  // A statement may have no values.
   (statement.bind(place++, values), ...);
   std::int64_t rows = 0;
   auto more = statement.step();

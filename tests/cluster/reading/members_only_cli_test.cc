@@ -4,6 +4,7 @@
 #include <signal.h>
 
 #include <algorithm>
+#include <tuple>
 
 #include "cli/nodes/http_get.h"
 #include "tests/cluster/harness/cluster_test.h"
@@ -14,7 +15,7 @@ namespace {
 
 TEST(Members, OnlyAuthorizedReadersGetEntriesAndState) {
   ReadyNetwork network({.voters = 1, .members_only = true});
-  test::must(network.client("BW").submit(network.issue("BW", "IN", 1), kWaitTimeoutMs));
+  std::ignore = test::must(network.client("BW").submit(network.issue("BW", "IN", 1), kWaitTimeoutMs));
   ASSERT_TRUE(network.wait_equal(1, kWaitTimeoutMs)) << network.describe();
   run_cli_checked(network, {"show", "BW-0000001"});
   run_cli_checked(network, {"audit"});

@@ -12,6 +12,7 @@
 #include <stop_token>
 #include <string_view>
 #include <thread>
+#include <tuple>
 #include <vector>
 
 #include "cli/home/signing.h"
@@ -364,7 +365,7 @@ TEST_F(HostileClients, UnreadResponsesDoNotBlockOtherClients) {
   StalledClient waits(kAttackerAddress, node, StallMode::kWindows, kGetGenesis, api::kGrpcCallsPerConnectionMax);
   ASSERT_TRUE(waits.wait_for_responses(kResponsesAtOnce));
   const auto expect_responses = [&] {
-    for (std::size_t i = 0; i < kResponsesAtOnce / 8; ++i) test::must(network_.client("IN").genesis());
+    for (std::size_t i = 0; i < kResponsesAtOnce / 8; ++i) std::ignore = test::must(network_.client("IN").genesis());
   };
   expect_responses();
   StalledClient takes_nothing(kAttackerAddress, node, StallMode::kSocket, kGetGenesis, api::kGrpcCallsPerConnectionMax);

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 #include "cli/audit/mirror.h"
 #include "cli/home/files.h"
@@ -176,7 +177,7 @@ TEST(Mirror, PrefetchesItsTilesAndComputesThoseOfLevelZero) {
   for (int growth = 0; growth < 2; ++growth) {
     for (int block = 0; block < 300; ++block) log.add_block({});
     MemoryTiles tiles = tiles_of(log);
-    test::must(mirror_log(tiles, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {}));
+    std::ignore = test::must(mirror_log(tiles, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {}));
     EXPECT_TRUE(std::ranges::includes(MemoryTiles(folder.path()).files, tiles.files));
     EXPECT_THAT(tiles.unannounced, UnorderedElementsAre("checkpoint", "epochs"));
     EXPECT_THAT(tiles.prefetched, ::testing::Not(::testing::Contains("tile/0/000")));
@@ -246,7 +247,7 @@ TEST(Audit, IgnoresSignaturesOfUnknownKeys) {
   EXPECT_EQ(report.finding_count, 0U) << report.findings.front().found;
   EXPECT_EQ(report.signers, (std::vector<std::string>{"AE", "IN"}));
   const TemporaryFolder folder;
-  test::must(mirror_log(tiles, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {}));
+  std::ignore = test::must(mirror_log(tiles, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {}));
   EXPECT_EQ(MemoryTiles(folder.path()).files, tiles.files)
       << "the mirror keeps the signatures for readers that know those keys";
 
@@ -390,7 +391,7 @@ TEST(Mirror, BeginsWithAnEmptyLogAndGrows) {
     const AuditReport report = audit(tiles, log.genesis());
     EXPECT_EQ(report.finding_count, 0U);
     EXPECT_EQ(report.size.value, log.leaves().size());
-    test::must(mirror_log(tiles, log.genesis(), folder.path(), silent));
+    std::ignore = test::must(mirror_log(tiles, log.genesis(), folder.path(), silent));
     EXPECT_EQ(MemoryTiles(folder.path()).files, tiles.files);
     log.add_block({});
   }
@@ -430,7 +431,7 @@ TEST(Mirror, DerivesPartialTileFromFullTile) {
   MemoryTiles outgrown = tiles_of(log);
   outgrown.files["checkpoint"] = initial.files.at("checkpoint");
   const TemporaryFolder folder;
-  test::must(mirror_log(outgrown, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {}));
+  std::ignore = test::must(mirror_log(outgrown, log.genesis(), folder.path(), [](std::uint64_t, std::uint64_t) {}));
   EXPECT_EQ(MemoryTiles(folder.path()).files, initial.files);
   EXPECT_EQ(audit(outgrown, log.genesis()).finding_count, 0U);
 }
@@ -497,7 +498,7 @@ TEST(Mirror, DiscardsAlteredTiles) {
         EXPECT_EQ(after.contains("checkpoint"), !from_nothing);
         if (!from_nothing) EXPECT_EQ(after.at("checkpoint"), before.at("checkpoint"));
         source = honest;
-        test::must(mirror_log(source, log.genesis(), folder.path(), silent));
+        std::ignore = test::must(mirror_log(source, log.genesis(), folder.path(), silent));
         EXPECT_EQ(MemoryTiles(folder.path()).files, honest.files);
       }
     }
@@ -531,7 +532,7 @@ TEST(Mirror, RejectsForkAndSavesBothCheckpoints) {
       if (!path.ends_with(kForkExtension)) kept.push_back(bytes);
       files.erase(path);
     }
-    test::must(verify_fork_file(*read_file(fork_files(folder.path()).at(0))));
+    std::ignore = test::must(verify_fork_file(*read_file(fork_files(folder.path()).at(0))));
     EXPECT_THAT(kept, UnorderedElementsAre(stored.checkpoint(), other.checkpoint()));
     EXPECT_EQ(files, honest.files);
   }

@@ -10,6 +10,7 @@
 #include <memory>
 #include <string>
 #include <thread>
+#include <tuple>
 
 #include "cli/nodes/connection.h"
 #include "cli/nodes/record_pages.h"
@@ -80,7 +81,7 @@ TEST(Client, ACommandSharesAConnectionUntilItFails) {
   EXPECT_NE(NodeConnection::to(ledger.address()), NodeConnection::to(ledger.address()));
   const NodeConnection::Sharing sharing;
   const auto first = NodeConnection::to(ledger.address());
-  test::must(NodeClient(ledger.address(), kPatientMs).state("network"));
+  std::ignore = test::must(NodeClient(ledger.address(), kPatientMs).state("network"));
   EXPECT_EQ(NodeConnection::to(ledger.address()), first);
   constexpr std::int64_t kShortMs = 50;
   const Error silence = test::error_of(NodeClient(ledger.address(), kShortMs).envelope(Digest()));
@@ -94,10 +95,10 @@ TEST(Client, PrefetchedRecordsNeedNoRequestUntilAnEnvelopeIsSubmitted) {
   const NodeConnection::Sharing sharing;
   test::must(NodeClient(ledger.address(), kPatientMs).prefetch({"network", "participant/BW"}));
   NodeClient later(ledger.address(), kPatientMs);
-  test::must(later.state("network"));
+  std::ignore = test::must(later.state("network"));
   EXPECT_EQ(ledger.reads, 2);
   EXPECT_FALSE(later.submit("", kPatientMs));
-  test::must(later.state("network"));
+  std::ignore = test::must(later.state("network"));
   EXPECT_EQ(ledger.reads, 3);
 }
 

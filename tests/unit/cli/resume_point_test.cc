@@ -5,6 +5,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <tuple>
+
 #include "cli/audit/audit.h"
 #include "cli/home/files.h"
 #include "cli/witness/fork_file.h"
@@ -129,7 +131,7 @@ TEST_F(ResumePointTest, FileWithoutItsHashesStillCounts) {
   ASSERT_GT(std::filesystem::remove_all(resume_file_.string() + ".seen"), 0U);
   EXPECT_THAT(test::error_of(try_audit(forked_log(0), resume_file_)).message.text(), HasSubstr("cannot be compared"));
   EXPECT_TRUE(audit(forked_log(5)).findings.at(0).is_fork);
-  test::must(verify_fork_file(*read_file(fork_files(folder_.path()).at(0))));
+  std::ignore = test::must(verify_fork_file(*read_file(fork_files(folder_.path()).at(0))));
   EXPECT_EQ(audit(two_block_log()).continued_from, LogSize{4});
   EXPECT_TRUE(audit(forked_log(0)).findings.at(0).is_fork);
 }

@@ -7,6 +7,7 @@
 #include <boost/json.hpp>
 #include <deque>
 #include <random>
+#include <tuple>
 
 #include "cli/witness/fork_file.h"
 #include "kimberlite/v1/genesis.pb.h"
@@ -122,7 +123,7 @@ TEST_F(LogMemoryTest, ReportsForkExactlyIfBothLogsHaveTheAlteredLeaf) {
     EXPECT_EQ(show(publish(second)), is_fork ? "LOG_INCONSISTENT" : "ok");
     EXPECT_EQ(remembered(), is_fork ? first : std::max(first, second.size));
     ASSERT_THAT(fork_files(memory_), SizeIs(is_fork ? 1 : 0));
-    if (is_fork) test::must(verify_fork_file(evidence()));
+    if (is_fork) std::ignore = test::must(verify_fork_file(evidence()));
   }
 }
 
