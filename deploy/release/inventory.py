@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Lists the third-party software in a release, from this machine's Debian packages.
+"""Lists the third-party software in a release, from this machine's Debian packages and compiler.
 
     inventory.py libraries tarball|image PROGRAM...     prints the libraries that this artifact adds
-    inventory.py package-notices                        prints the notices of the code that is compiled into the programs
+    inventory.py package-notices                        prints the notices of the code in the Debian package
     inventory.py notices PROGRAM...                     prints the notices of everything in any artifact
     inventory.py describe-image ROOT PROGRAM...         writes the image's distribution and package database into ROOT
     inventory.py bill VERSION COMMIT FOLDER PROGRAM...  prints a CycloneDX bill of materials for the artifacts in FOLDER
@@ -30,7 +30,10 @@ COMPILED_IN = [
 ]
 CA_CERTIFICATES = "/usr/share/ca-certificates/mozilla"
 # The tarball uses the system's build of these packages. Name resolution and the modules of hardware tokens need it.
-SYSTEM_PACKAGES = {"libc6", "libgcc-s1", "libstdc++6"}
+SYSTEM_PACKAGES = {"libc6"}
+# The build puts GCC's runtime libraries into this folder. They are part of every artifact, and do not come from Debian.
+GCC_RUNTIME_FOLDER = "/lib/kimberlite/"
+GCC_LICENCE = "GPL-3.0-or-later WITH GCC-exception-3.1"
 # A longer copyright file is reduced to its licence texts. Boost's lists thousands of files that are not compiled in.
 COPYRIGHT_CHARACTERS_MAX = 500_000
 ARTIFACT_SUFFIXES = {".deb": "package", ".tar.gz": "tarball", ".oci.tar": "image"}
@@ -107,8 +110,36 @@ def with_embedded_sources(packages: set[Package]) -> list[Package]:
 
 
 def libraries_of(programs: list[str]) -> list[str]:
-    """Returns the paths of all shared libraries that the programs load, including the dynamic linker."""
-    return sorted(set(re.findall(r"(/\S+) \(0x", output_of("ldd", *programs))))
+    """Returns the paths of Debian's shared libraries that the programs load, including the dynamic linker."""
+    files = set(re.findall(r"(/\S+) \(0x", output_of("ldd", *programs)))
+    return sorted(file for file in files if GCC_RUNTIME_FOLDER not in file)
+
+
+def gcc_version() -> str:
+    return output_of(os.environ.get("CXX", "c++"), "-dumpfullversion").strip()
+
+
+def gcc_notice() -> str:
+    version = gcc_version()
+    terms = Path("/usr/share/doc/libstdc++6/copyright").read_text(encoding="utf-8")
+    return (
+        f"libstdc++ and libgcc of GCC {version} (source: https://gcc.gnu.org/pub/gcc/releases/gcc-{version}/)\n\n"
+        f"Licence: {GCC_LICENCE}. Debian's copyright file for GCC has its text:\n\n{terms}"
+    )
+
+
+def gcc_component() -> dict[str, object]:
+    version = gcc_version()
+    return {
+        "type": "library",
+        "bom-ref": "gcc",
+        "name": "gcc",
+        "description": "libstdc++ and libgcc",
+        "version": version,
+        "purl": f"pkg:generic/gcc@{version}",
+        "cpe": f"cpe:2.3:a:gnu:gcc:{version}:*:*:*:*:*:*:*",
+        "licenses": [{"expression": GCC_LICENCE}],
+    }
 
 
 def added_libraries(artifact: str, programs: list[str]) -> list[str]:
@@ -128,9 +159,10 @@ def contents(programs: list[str]) -> dict[str, set[Package]]:
 
 def notices(packages: set[Package]) -> str:
     sections = [
-        "Kimberlite contains the following software of other projects. You can get the source code of each from Debian,\n"
-        "with `apt source NAME=VERSION` or from https://snapshot.debian.org/. The libraries are unmodified, and you can\n"
-        "replace the shared ones. These notices grant no licence for Kimberlite itself.\n"
+        "Kimberlite contains the following software of other projects. Except for GCC, you can get the source code of each\n"
+        "from Debian, with `apt source NAME=VERSION` or from https://snapshot.debian.org/. The libraries are unmodified,\n"
+        "and you can replace the shared ones. These notices grant no licence for Kimberlite itself.\n",
+        gcc_notice(),
     ]
     for package in sorted(packages):
         heading = f"{package.name} {package.version} (source: {package.source}={package.source_version})"
@@ -207,6 +239,7 @@ def bill(version: str, commit: str, folder: Path, programs: list[str]) -> dict[s
         }
         for kind, file in files.items()
     ]
+    gcc = gcc_component()
     made = datetime.datetime.fromtimestamp(int(os.environ["SOURCE_DATE_EPOCH"]), datetime.timezone.utc)
     product = {
         "type": "application",
@@ -222,12 +255,12 @@ def bill(version: str, commit: str, folder: Path, programs: list[str]) -> dict[s
         "metadata": {
             "timestamp": made.strftime("%Y-%m-%dT%H:%M:%SZ"),
             "component": product,
-            "properties": [{"name": "compiler", "value": packages_of(["/usr/bin/c++"])[0].purl}],
+            "properties": [{"name": "compiler", "value": gcc["purl"]}],
         },
-        "components": [*artifacts, operating_system, *map(component_of, packages["image"])],
+        "components": [*artifacts, operating_system, gcc, *map(component_of, packages["image"])],
         "dependencies": [
             {"ref": "kimberlite", "dependsOn": [*files, "distribution"]},
-            *({"ref": kind, "dependsOn": [package.purl for package in packages[kind]]} for kind in files),
+            *({"ref": kind, "dependsOn": ["gcc", *(each.purl for each in packages[kind])]} for kind in files),
             {"ref": "distribution", "dependsOn": [package.purl for package in packages["image"]]},
         ],
     }

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Checks that a release names its distribution and source packages wherever a vulnerability scanner looks for them.
 
-    inventory_check.py release BILL IMAGE     checks the files of a release
-    inventory_check.py programs PROGRAM...    checks what deploy/release/inventory.py would write for these programs
+    inventory_check.py release BILL IMAGE PROGRAM  checks the files of a release, which contains this program
+    inventory_check.py programs PROGRAM...         checks what deploy/release/inventory.py would write for them
 
 The expected values come from dpkg on this machine, which must be the build machine. Not covered: a real scanner, and
 code that Debian compiles into a library without declaring it.
@@ -61,13 +61,22 @@ def row_from_properties(library):
     return f"{library['name']} {library['version']} {values['SrcName']} {version}"
 
 
-def check(bill, root):
+def compiler_of(program):
+    """Returns the newest version of GCC that has left its mark in the program."""
+    marks = re.findall(r"GCC: \(.*\) ([\d.]+)", run("readelf", "--string-dump=.comment", program))
+    return max(marks, key=lambda version: int(version.split(".")[0]))
+
+
+def check(bill, root, program):
     systems = [(each["name"], each["version"]) for each in bill["components"] if each["type"] == "operating-system"]
     expect.assertEqual(systems, [("debian", SYSTEM["VERSION_ID"])])
     expect.assertEqual(run("sh", "-c", ". etc/os-release; echo $ID $VERSION_ID", cwd=root).split(), list(systems[0]))
     expect.assertEqual((root / "etc/debian_version").read_text().strip(), SYSTEM["VERSION_ID"])
 
-    libraries = [each for each in bill["components"] if each["type"] == "library"]
+    (gcc,) = [each for each in bill["components"] if each["name"] == "gcc"]
+    expect.assertEqual(gcc["version"], compiler_of(program))
+
+    libraries = [each for each in bill["components"] if each["type"] == "library" and each is not gcc]
     rows = expected_rows(libraries)
     expect.assertCountEqual(map(row_from_purl, libraries), rows)
     expect.assertCountEqual(map(row_from_properties, libraries), rows)
@@ -99,16 +108,16 @@ def generate(programs, root, hash_seed):
 
 def main(root):
     match sys.argv[1:]:
-        case ["release", bill, image]:
+        case ["release", bill, image, program]:
             extract(image, root)
-            check(json.loads(Path(bill).read_text()), root)
+            check(json.loads(Path(bill).read_text()), root, program)
         case ["programs", *programs]:
             if SYSTEM["ID"] != "debian" or "VERSION_ID" not in SYSTEM:
                 print("skipped: releases are built only on a stable Debian")
                 sys.exit(77)
             texts = generate(programs, root, "1")
             expect.assertEqual(generate(programs, root, "2"), texts, "the output is not reproducible")
-            check(json.loads(texts[0]), root)
+            check(json.loads(texts[0]), root, programs[0])
         case _:
             sys.exit(__doc__)
 
