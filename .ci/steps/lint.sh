@@ -5,7 +5,7 @@ sources() { git ls-files -- '*.cc' '*.h' '*.ts' '*.mjs'; }
 python_sources() { { git ls-files -- '*.py' && git grep -l '^#!/usr/bin/env python'; } | sort -u; }
 
 step_format() {
-  sources | xargs clang-format-19 --dry-run -Werror || die "files are not formatted" "git ls-files '*.cc' '*.h' '*.ts' '*.mjs' | xargs clang-format-19 -i"
+  sources | xargs clang-format-22 --dry-run -Werror || die "files are not formatted" "git ls-files '*.cc' '*.h' '*.ts' '*.mjs' | xargs clang-format-22 -i"
   python_sources | xargs black --check --line-length 120 || die "Python files are not formatted" "black --line-length 120 FILE"
   say "$({ sources && python_sources; } | wc -l) files are formatted"
 }
@@ -36,17 +36,10 @@ prepare_includes() {
 step_includes() { :; }
 
 prepare_tidy() {
-  local linter=clang-tidy-19 compiler=clang++-19
   if can_skip lint; then return; fi
-  # clang-tidy 21 and later skip system headers, which saves a third of the time. Debian 12 has only older versions.
-  if command -v micromamba >/dev/null && micromamba create -qyp build/linter -c conda-forge clang-tools=22 clang-22; then
-    linter=build/linter/bin/clang-tidy compiler=$PWD/build/linter/bin/clang++-22
-  fi
-  # clang-tidy can read only precompiled headers from the compiler of the same version.
-  cmake --preset tidy "-DCMAKE_CXX_COMPILER=$compiler" >/dev/null
   build tidy kimberlite_generated computing_headers coordinating_headers test_headers
-  KIMBERLITE_JOBS=$(build_jobs) tests/lint/tidy "$linter" ${KIMBERLITE_FULL:+--all} ||
-    die "clang-tidy found problems" "fix them, and check with tests/lint/tidy $linter FILE"
+  KIMBERLITE_JOBS=$(build_jobs) tests/lint/tidy clang-tidy-22 ${KIMBERLITE_FULL:+--all} ||
+    die "clang-tidy found problems" "fix them, and check with tests/lint/tidy clang-tidy-22 FILE"
 }
 
 # The whole check runs in the background.

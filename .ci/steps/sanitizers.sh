@@ -7,7 +7,7 @@ export ASAN_OPTIONS=detect_stack_use_after_return=1:strict_string_checks=1
 export LSAN_OPTIONS=suppressions=$PWD/tests/lsan.supp:print_suppressions=0
 export UBSAN_OPTIONS=print_stacktrace=1:halt_on_error=1
 export TSAN_OPTIONS=halt_on_error=1:second_deadlock_stack=1:suppressions=$PWD/tests/tsan.supp
-export LLVM_SYMBOLIZER_PATH=/usr/lib/llvm-19/bin/llvm-symbolizer
+export LLVM_SYMBOLIZER_PATH=/usr/lib/llvm-22/bin/llvm-symbolizer
 export ASAN_SYMBOLIZER_PATH=$LLVM_SYMBOLIZER_PATH TSAN_SYMBOLIZER_PATH=$LLVM_SYMBOLIZER_PATH
 
 readonly UNSANITIZABLE_TESTS=(

@@ -8,7 +8,7 @@ from long_functions import BODY_LINES_MAX
 from new_code import BASELINE
 from repository_case import RepositoryCase
 
-LINTER = "clang-tidy-19"
+LINTER = "clang-tidy-22"
 # The limit of .clang-tidy, which applies to old functions too.
 ANY_CPP_FUNCTION_LINES_MAX = 90
 SOURCES = ("node/a.cc", "tests/a_test.cc", "node/a.ts", "deploy/a.py")
