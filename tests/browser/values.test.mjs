@@ -66,15 +66,16 @@ test('the vectors are what @noble/curves computes', {skip}, () => {
 });
 
 test('every representative of an element has the encoding that @noble/curves gives', {skip}, () => {
-  const {RistrettoPoint, ed25519: {ExtendedPoint, CURVE: {Fp}}, numberOf, order} = oracle;
+  const {RistrettoPoint, EdwardsPoint, numberOf, order} = oracle;
+  const {Fp} = EdwardsPoint;
   const i = Fp.sqrt(Fp.neg(1n));
   const torsion =
-      [[0n, 1n], [0n, Fp.neg(1n)], [i, 0n], [Fp.neg(i), 0n]].map(([x, y]) => ExtendedPoint.fromAffine({x, y}));
+      [[0n, 1n], [0n, Fp.neg(1n)], [i, 0n], [Fp.neg(i), 0n]].map(([x, y]) => EdwardsPoint.fromAffine({x, y}));
   const randomScalars = Array.from({length: 60}, (_, index) => numberOf(random('scalar', index)) % order);
   for (const scalar of [0n, 1n, 2n, 3n, order - 1n, ...randomScalars]) {
     const expected = RistrettoPoint.BASE.multiplyUnsafe(scalar).toHex();
     for (const [index, shift] of torsion.entries()) {
-      const {x, y} = ExtendedPoint.BASE.multiplyUnsafe(scalar).add(shift).toAffine();
+      const {x, y} = EdwardsPoint.BASE.multiplyUnsafe(scalar).add(shift).toAffine();
       const z = Fp.create(numberOf(random('z', scalar, index)));
       const point = {x: Fp.mul(x, z), y: Fp.mul(y, z), z, t: Fp.mul(x * y, z)};
       assert.equal(Buffer.from(encodeElement(point)).toString('hex'), expected, `${scalar} ${index}`);

@@ -7,10 +7,12 @@ import {createRequire} from 'node:module';
 import {fileURLToPath} from 'node:url';
 
 const require = createRequire(new URL('../../../build/browser/', import.meta.url));
-export const {RistrettoPoint, ed25519} = require('@noble/curves/ed25519');
+const {ed25519, ristretto255, ristretto255_hasher: hasher} = require('@noble/curves/ed25519.js');
+export const EdwardsPoint = ed25519.Point;
+export const RistrettoPoint = ristretto255.Point;
 
-export const order = ed25519.CURVE.n;
-const fieldSize = ed25519.CURVE.Fp.ORDER;
+export const order = EdwardsPoint.Fn.ORDER;
+const fieldSize = EdwardsPoint.Fp.ORDER;
 export const valueMaxCents = 10n ** 16n - 1n;
 
 export const sha512 = (...parts) =>
@@ -20,7 +22,7 @@ const hexOf = (number, size = 32) =>
     Buffer.from(number.toString(16).padStart(2 * size, '0'), 'hex').reverse().toString('hex');
 const reduce = (scalar) => (scalar % order + order) % order;
 
-const blindingBase = RistrettoPoint.hashToCurve(sha512('kimberlite/v1/value-base\n'));
+const blindingBase = hasher.deriveToCurve(sha512('kimberlite/v1/value-base\n'));
 
 export function commit(cents, blind) {
   return RistrettoPoint.BASE.multiplyUnsafe(reduce(cents)).add(blindingBase.multiplyUnsafe(reduce(blind)));
@@ -81,7 +83,7 @@ export function vectors() {
   const [first, second] = ['first', 'second'].map((tag) => reduce(numberOf(sha512(tag))));
   const opening = (cents, blind, point = commit(cents, blind)) =>
       ({cents: String(cents), blind: hexOf(reduce(blind)), commitment: point.toHex()});
-  const base = numberOf(RistrettoPoint.BASE.toRawBytes());
+  const base = numberOf(RistrettoPoint.BASE.toBytes());
   return {
     about:
         'Computed with @noble/curves by tests/browser/support/value_oracle.mjs. Bytes are hexadecimal, and scalars are ' +
