@@ -308,8 +308,8 @@ void add_help_commands(CLI::App& app, Context& context) {
   help_command->add_option("TOPIC", *words, "A " + choices);
   help_command->callback([&app, &context, words, topics, choices] {
     const std::string name = absl::StrJoin(*words, " ");
-    const bool known = name.empty() || std::ranges::find(topics, name) != topics.end() ||
-                       event_kind_named(name) != nullptr || command_named(app, name) != nullptr;
+    const bool known = name.empty() || std::ranges::contains(topics, name) || event_kind_named(name) != nullptr ||
+                       command_named(app, name) != nullptr;
     if (!known) throw CLI::ValidationError("TOPIC", "there is no help for \"" + name + "\". Name a " + choices);
     context.action = [&app, &context, name] { return print_help(context, app, name); };
   });

@@ -184,7 +184,7 @@ constexpr std::array kKeyUses{kRootKeyUse, kNodeKeyUse, kObserverKeyUse, kAssign
 
 /// Returns the claim that the key must sign for the given party and use.
 Result<std::string> claim_to_prove(const Context& context, const KeyProofArguments& arguments) {
-  const bool is_holder = std::ranges::find(kKeyUses, arguments.use) == kKeyUses.end();
+  const bool is_holder = !std::ranges::contains(kKeyUses, arguments.use);
   if (!is_party_code(arguments.party))
     return fail(Reason::BAD_REQUEST, "--party", "this is not the code of a party",
                 "Give the code in capital letters, such as BW.");

@@ -48,7 +48,7 @@ struct NodeReplaceArguments {
 };
 
 bool is_validator(const ledger::VotingSet& set, const Validator& node) {
-  return std::ranges::find(set.validators.all(), node) != set.validators.all().end();
+  return std::ranges::contains(set.validators.all(), node);
 }
 
 /// Returns the public key in `file`. Fails if the key has a passphrase or is on a token, because a node cannot use it.
@@ -65,9 +65,7 @@ Result<PublicKey> plain_key_in(const Context& context, const std::filesystem::pa
 /// too.
 Result<void> check_is_node_key(RemoteState& state, const ledger::VotingSet& set, const Validator& old, bool resumed,
                                const std::string& file) {
-  if (is_validator(set, old) ||
-      std::ranges::find(set.candidates, old, &ledger::Candidate::node) != set.candidates.end())
-    return {};
+  if (is_validator(set, old) || std::ranges::contains(set.candidates, old, &ledger::Candidate::node)) return {};
   TRY_ASSIGN(const auto value, state.read([&](const StateReader& records) {
     return records.get(ledger::signing_key_key(old.key.view()));
   }));

@@ -97,8 +97,7 @@ std::vector<EventVerb> make_verbs() {
     verbs.back().about_no_certificate = row.about_no_certificate;
   }
   for (const EventKind& event : event_kinds()) {
-    if (event.name == kEventWithoutCommand ||
-        std::ranges::find(kShortVerbs, event.name, &ShortVerb::event) != kShortVerbs.end())
+    if (event.name == kEventWithoutCommand || std::ranges::contains(kShortVerbs, event.name, &ShortVerb::event))
       continue;
     const std::size_t dot = event.name.find('.');
     verbs.push_back(

@@ -27,7 +27,7 @@ constexpr std::array<CK_RV, 9> kDisconnected{
     CKR_OBJECT_HANDLE_INVALID, CKR_KEY_HANDLE_INVALID, CKR_USER_NOT_LOGGED_IN};
 
 bool is_disconnected(CK_RV status) {
-  return std::ranges::find(kDisconnected, status) != kDisconnected.end();
+  return std::ranges::contains(kDisconnected, status);
 }
 
 class TokenKey;

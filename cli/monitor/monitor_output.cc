@@ -75,7 +75,7 @@ void MonitorOutput::validators_changed(Epoch epoch, const ValidatorSet& before, 
       absl::StrAppend(&changes, " ", validator.participant, " has a new node key.");
   }
   for (const Validator& validator : before.all())
-    if (std::ranges::find(participants, validator.participant) == participants.end())
+    if (!std::ranges::contains(participants, validator.participant))
       absl::StrAppend(&changes, " ", validator.participant, " left.");
   print(
       "validators_changed", {{"epoch", epoch.value}, {"validators", json::value_from(participants)}},

@@ -67,7 +67,7 @@ class FileComparer {
   /// Returns a sentence about the recovery that ended the file's epoch in the log, if there was one.
   [[nodiscard]] std::string recovery_notice(const SignedLog& log) const {
     const Epoch epoch = file_.proven.epoch;
-    if (std::ranges::find(log.epochs.recoveries, epoch, &Recovery::epoch) == log.epochs.recoveries.end()) return "";
+    if (!std::ranges::contains(log.epochs.recoveries, epoch, &Recovery::epoch)) return "";
     return absl::StrCat("A disaster recovery ended epoch ", epoch.value,
                         " of that log, and may have discarded what this file proves. ");
   }

@@ -80,7 +80,7 @@ void print_next_validators(std::ostream& out, const RecoveryPlan& plan) {
     table.add(
         {validator.participant, validator.key.hex(), plan.voters().index_of(validator.key) ? "as before" : "new"});
   for (const Validator& validator : plan.voters().all())
-    if (std::ranges::find(plan.next.all(), validator.participant, &Validator::participant) == plan.next.all().end())
+    if (!std::ranges::contains(plan.next.all(), validator.participant, &Validator::participant))
       table.add({validator.participant, "", "retired"});
   table.print(out);
 }

@@ -79,7 +79,7 @@ std::set<std::string> later_offices(const v1::GenesisParticipant& founder, const
 
 bool schema_lists_signer(const EventKind& kind, v1::EventOption::Signer signer, std::uint32_t rules_version) {
   const std::vector<int> signers = signers_of(kind, rules_version);
-  return std::ranges::find(signers, signer) != signers.end();
+  return std::ranges::contains(signers, signer);
 }
 
 /// Returns whether a participant's delegate key may sign the event in place of its root key. A delegate may sign the

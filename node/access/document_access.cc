@@ -11,8 +11,7 @@ bool may_read_document(const Reader& reader, const v1::DocumentRecord& document)
   if (document.audience() == v1::DOCUMENT_AUDIENCE_PUBLIC || reader.role == KeyRole::kGovernment) return true;
   if (reader.role == KeyRole::kNone) return false;
   if (reader.role == KeyRole::kObserver && document.audience() == v1::DOCUMENT_AUDIENCE_MEMBERS) return true;
-  return reader.party == document.party() ||
-         std::ranges::find(document.readers(), reader.party) != document.readers().end();
+  return reader.party == document.party() || std::ranges::contains(document.readers(), reader.party);
 }
 
 Result<void> may_download_document(const Reader& reader, const std::optional<v1::DocumentRecord>& document) {

@@ -24,7 +24,7 @@ constexpr std::string_view kDollarFields[] = {
 }  // namespace
 
 bool is_dollar_field(const google::protobuf::FieldDescriptor& field) {
-  return std::ranges::find(kDollarFields, field.full_name()) != std::end(kDollarFields);
+  return std::ranges::contains(kDollarFields, field.full_name());
 }
 
 bool is_encoded_with_dollars(const google::protobuf::FieldDescriptor& field) {

@@ -142,8 +142,7 @@ bool is_review_of_reader(const RecordKind* kind, const std::optional<std::string
 /// Returns true if the review's report is still open for signatures and comments, and the reading observer is not on
 /// the review team.
 bool is_unpublished_for(const v1::ReviewRecord& review, const Reader& reader) {
-  return review.state() == v1::REVIEW_STATE_REPORTED &&
-         std::ranges::find(review.observers(), reader.participant) == review.observers().end();
+  return review.state() == v1::REVIEW_STATE_REPORTED && !std::ranges::contains(review.observers(), reader.participant);
 }
 
 /// Returns true if messages of this type have a dollar field, directly or in a nested message.

@@ -101,14 +101,14 @@ std::optional<Page> page_at(std::string_view path, const std::string& noscript_h
   // Some QR scanners encode the "#" of a URL as %23, so the fragment arrives as part of the path.
   if (path.starts_with("/%23")) path = "/";
   if (const File* file = file_at(path)) {
-    const bool worker = std::ranges::find(kWorkers, path) != std::end(kWorkers);
+    const bool worker = std::ranges::contains(kWorkers, path);
     return Page{type_of(path), path.ends_with(".json") || worker, std::string(file->content),
                 worker ? std::string_view(policy()) : std::string_view()};
   }
   if (path == kVerifierPath) return standalone_verifier();
   if (path == "/console.svg") return Page{"image/svg+xml", false, std::string(kIcon)};
   const std::string_view first = path.substr(1, path.find('/', 1) - 1);
-  if (path != "/" && std::ranges::find(kPages, first) == kPages.end()) return std::nullopt;
+  if (path != "/" && !std::ranges::contains(kPages, first)) return std::nullopt;
   // The meta tag names the files that the public page loads later: the full console and its styles if the user is
   // signed in, and otherwise the script that updates the offline cache.
   static const std::string kPublic =

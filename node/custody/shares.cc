@@ -131,7 +131,7 @@ std::string origin_share_name(std::string_view origins) {
 
 bool share_has_origin(std::string_view name, std::string_view origin) {
   const std::vector<std::string> origins = absl::StrSplit(std::string(name), std::string(kOriginSeparator));
-  return std::ranges::find(origins, origin) != origins.end();
+  return std::ranges::contains(origins, origin);
 }
 
 std::int64_t FineShare::allocated_part_of(std::int64_t centicarats) const {

@@ -38,7 +38,7 @@ namespace json = boost::json;
 bool fits_state(const EventKind& event, const std::optional<v1::CertificateRecord>& certificate) {
   const std::vector<int> from = states_before(event, kNewestRulesVersion);
   if (from.empty()) return true;
-  return certificate && std::ranges::find(from, static_cast<int>(certificate->state())) != from.end();
+  return certificate && std::ranges::contains(from, static_cast<int>(certificate->state()));
 }
 
 std::vector<std::string> missing_fields(const EventContent& event, bool is_confidential) {
@@ -270,7 +270,7 @@ std::vector<Action> actions_on(const StateReader& state, const ledger::BlockInfo
   for (const EventKind& event : event_kinds()) {
     const json::object in_key = fields_in_key(event, record);
     if (in_key.empty() || !fits_state(event, certificate)) continue;
-    const bool is_next = std::ranges::find(steps, &event, &DueStep::event) != steps.end();
+    const bool is_next = std::ranges::contains(steps, &event, &DueStep::event);
     if (auto action = finder.action_for(event, in_key)) (is_next ? actions : others).push_back(*std::move(action));
   }
   std::ranges::move(others, std::back_inserter(actions));

@@ -27,7 +27,7 @@ struct PinnedKeys {
   bool any{};                       ///< accept any key
   std::optional<PublicKey> seen{};  ///< the presented key, even if refused; nullopt without an Ed25519 certificate
 
-  [[nodiscard]] bool admits_seen() const { return seen && (any || std::ranges::find(allowed, *seen) != allowed.end()); }
+  [[nodiscard]] bool admits_seen() const { return seen && (any || std::ranges::contains(allowed, *seen)); }
 };
 
 /// Creates a context for both client and server: TLS 1.3 and Ed25519 only, mutual authentication, no session tickets

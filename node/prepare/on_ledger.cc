@@ -305,7 +305,7 @@ EarlierEvent find_on_ledger(const StateReader& state, const v1::Event& event, st
   }
   if (event.has_receipt_supplement())
     return find_delivery_of(state, facts::resolve_numbers_in(state, event, party).event.receipt_supplement());
-  if (std::ranges::find(kComparableEvents, event_name(event)) == kComparableEvents.end()) return {};
+  if (!std::ranges::contains(kComparableEvents, event_name(event))) return {};
   const v1::Event resolved = facts::resolve_numbers_in(state, event, party).event;
   const auto content = open_event(resolved);
   if (!content) return {};

@@ -42,7 +42,7 @@ constexpr std::string_view kPeriodColumns[] = {"year", "quarter", "month", "peri
 constexpr std::string_view kAll = "all";
 
 bool is_listed(std::span<const std::string_view> names, std::string_view name) {
-  return std::ranges::find(names, name) != names.end();
+  return std::ranges::contains(names, name);
 }
 
 /// Returns the schema field behind `source`, which has the form "table.column", or null if there is none.
@@ -116,7 +116,7 @@ std::string_view time_prefix(std::string_view text) {
   constexpr std::string_view kRest = "0000-01-01T00:00:00";
   constexpr std::size_t kLengths[] = {4, 7, 10, 13, 16, 19, 23};
   if (text.ends_with('Z')) text.remove_suffix(1);
-  if (std::ranges::find(kLengths, text.size()) == std::end(kLengths)) return {};
+  if (!std::ranges::contains(kLengths, text.size())) return {};
   std::string whole(text);
   if (text.size() < kRest.size()) whole += kRest.substr(text.size());
   return parse_time(whole + "Z") ? text : std::string_view();

@@ -144,7 +144,7 @@ Result<void> LedgerTables::find_outdated_tables() {
   if (schema_matches_) return {};
   Names changed;
   for (const SchemaObject& object : schema_)
-    if (std::ranges::find(found, object) == found.end()) changed.insert(object.name);
+    if (!std::ranges::contains(found, object)) changed.insert(object.name);
   if (values_.is_confidential() &&
       std::ranges::any_of(kValueTables, [&](std::string_view name) { return changed.contains(name); }))
     return fail(Reason::NOT_FOUND, "tables", "another release wrote the tables of confidential values",

@@ -18,7 +18,7 @@ inline bool omits_concerns(std::string_view table) {
   constexpr auto kTables = std::to_array<std::string_view>({"certificates", "exports", "holdings", "imports", "lots",
                                                             "parcels", "stock", "stock_balances", "today", "work_queue",
                                                             kCustodyLinks, kMiningTrace, kSearch, kShares, kTrace});
-  return std::ranges::find(kTables, table) != kTables.end();
+  return std::ranges::contains(kTables, table);
 }
 
 }  // namespace kimberlite::tables

@@ -82,7 +82,7 @@ Result<Projection> projection_of(Database& database, const std::string& table, A
     std::string replacement;
     if (Visibility(scope).column_access(table, name) != ColumnAccess::kVisible && !is_fact_column(table, name)) {
       replacement = "NULL";
-      if (std::ranges::find(keys, name) != keys.end()) projection.hides_key = true;
+      if (std::ranges::contains(keys, name)) projection.hides_key = true;
     } else if (has_own_rows && is_dollar_column(table, name)) {
       replacement = with_own_price(table, name, keys, own_rows.sql);
     }

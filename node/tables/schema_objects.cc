@@ -112,11 +112,11 @@ Result<void> apply_schema(Database& database, const SchemaObjects& wanted) {
   TRY_ASSIGN(const auto before, read_schema(database));
   // IF EXISTS is needed because dropping a table also drops its indexes and triggers.
   for (const SchemaObject& object : before)
-    if (std::ranges::find(wanted, object) == wanted.end())
+    if (!std::ranges::contains(wanted, object))
       TRY(database.run("DROP " + object.kind + " IF EXISTS main.\"" + object.name + "\""));
   TRY_ASSIGN(const auto kept, read_schema(database));
   for (const SchemaObject& object : wanted)
-    if (std::ranges::find(kept, object) == kept.end()) TRY(database.run(object.statement));
+    if (!std::ranges::contains(kept, object)) TRY(database.run(object.statement));
   return {};
 }
 

@@ -191,7 +191,7 @@ Fault check_event(const std::string& bytes) {
 Fault check_text(const FieldCheck& check, const std::string& value, bool optional) {
   const v1::FieldOption& option = *check.option;
   if (!option.choices().empty()) {
-    if (std::ranges::find(option.choices(), value) != option.choices().end()) return {};
+    if (std::ranges::contains(option.choices(), value)) return {};
     const std::string choices = absl::StrJoin(option.choices(), ", ");
     return fault(Reason::FIELD_OUT_OF_RANGE, value.empty() ? "this field is required, and must be one of: " + choices
                                                            : quoted_excerpt(value) + " is not one of: " + choices);

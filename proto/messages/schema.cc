@@ -40,7 +40,7 @@ std::vector<EventKind> find_event_kinds() {
   std::vector<EventKind> kinds;
   const auto add = [&kinds](const Descriptor& type) {
     const v1::EventOption& option = type.options().GetExtension(v1::event);
-    if (option.name().empty() || std::ranges::find(kinds, &type, &EventKind::type) != kinds.end()) return;
+    if (option.name().empty() || std::ranges::contains(kinds, &type, &EventKind::type)) return;
     EventKind kind{&type, &option, option.name(), snake_case(type.name()), std::max(option.since(), 1U), {}, {}};
     for (int index = 0; index < type.field_count(); ++index) {
       const v1::FieldOption& field = field_option(*type.field(index));

@@ -323,7 +323,7 @@ std::vector<std::string> RecoveryPlan::unanswered() const {
   std::vector<std::string> participants;
   for (const Validator& validator : voters().all())
     if (next.index_of(validator.key) &&
-        std::ranges::find(statements, validator.participant, &RecoveryStatement::participant) == statements.end())
+        !std::ranges::contains(statements, validator.participant, &RecoveryStatement::participant))
       participants.push_back(validator.participant);
   return participants;
 }

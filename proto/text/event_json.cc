@@ -24,7 +24,7 @@ constexpr std::string_view kTraderWord = " trader ";
 boost::json::object fields_of_line(const boost::json::object& object) {
   boost::json::object fields(object.size());
   for (const auto& [key, value] : object) {
-    if (std::ranges::find(kMetadataKeys, std::string_view(key)) != kMetadataKeys.end()) continue;
+    if (std::ranges::contains(kMetadataKeys, std::string_view(key))) continue;
     if ((key == "exporter_name" || key == "importer_name") && value.is_string()) {
       fields[key == "exporter_name" ? "exporter_trader" : "importer_trader"] =
           trader_pseudonym(std::string_view(value.get_string()));

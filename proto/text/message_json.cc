@@ -505,7 +505,7 @@ boost::json::object message_to_json(const Message& message, std::span<const int>
   message.GetReflection()->ListFields(message, &fields);
   for (const int number : also) {
     const FieldDescriptor* field = message.GetDescriptor()->FindFieldByNumber(number);
-    if (std::ranges::find(fields, field) == fields.end()) fields.push_back(field);
+    if (!std::ranges::contains(fields, field)) fields.push_back(field);
   }
   std::erase_if(fields, [](const FieldDescriptor* field) { return is_salt(*field); });
   std::ranges::sort(fields, {}, &FieldDescriptor::number);

@@ -134,8 +134,8 @@ Result<Database::Contents> Database::inspect(const std::filesystem::path& direct
   const rocksdb::Status families = rocksdb::DB::ListColumnFamilies(options, directory.string(), &names);
   if (!families.ok()) return database_error(families, directory.string());
   contents.unknown_family = std::ranges::any_of(names, [](const std::string& name) { return !family_named(name); });
-  contents.family_missing = !std::ranges::all_of(
-      kFamilyNames, [&](std::string_view name) { return std::ranges::find(names, name) != names.end(); });
+  contents.family_missing =
+      !std::ranges::all_of(kFamilyNames, [&](std::string_view name) { return std::ranges::contains(names, name); });
   return contents;
 }
 

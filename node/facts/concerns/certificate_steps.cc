@@ -11,7 +11,7 @@ namespace {
 
 template <typename States>
 bool is_among(const States& states, v1::CertificateState state) {
-  return std::ranges::find(states, static_cast<int>(state)) != states.end();
+  return std::ranges::contains(states, static_cast<int>(state));
 }
 
 }  // namespace

@@ -132,7 +132,7 @@ class NumberResolver {
 
 IdFilter filter_for(const EventKind& kind) {
   const v1::EventOption::Signer signer = kind.option->signed_by();
-  return {.only_recorded = std::ranges::find(kEventsOnRecords, kind.name) != kEventsOnRecords.end(),
+  return {.only_recorded = std::ranges::contains(kEventsOnRecords, kind.name),
           .only_own_records = signer == v1::EventOption::IMPORTING_BODY || signer == v1::EventOption::TRADER};
 }
 

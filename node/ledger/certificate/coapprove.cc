@@ -24,7 +24,7 @@ Result<v1::CertificateRecord> load_as_expert(const Context& context, const std::
   if (!certificate) return certificate;
   TRY(require_state(context, *certificate));
   const auto& approvers = certificate->approvers();
-  const bool named = std::ranges::find(approvers, context.signer.party()) != approvers.end();
+  const bool named = std::ranges::contains(approvers, context.signer.party());
   if (named && is_expert_key(context.signer)) return certificate;
   if (approvers.empty())
     return fail(Reason::SIGNER_NOT_AUTHORISED, "",

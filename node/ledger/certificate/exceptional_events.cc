@@ -47,7 +47,7 @@ Result<void> apply(Context& context, const v1::CertificateClose& event) {
                 "The goods must be refused, seized or reported as lost before it can be closed.");
   const std::string& party = context.signer.party();
   auto& closing = *certificate.mutable_closing();
-  const auto agrees = [&](const std::string& side) { return std::ranges::find(closing, side) != closing.end(); };
+  const auto agrees = [&](const std::string& side) { return std::ranges::contains(closing, side); };
   bool is_new = false;
   std::string represented;
   for (const std::string& side : {certificate.exporter(), certificate.importer()}) {

@@ -25,7 +25,7 @@ Result<void> apply(Context& context, const v1::ReceiptSupplement& event) {
                 "counted twice",
                 "Give this delivery an id that you have not used for this certificate.");
   auto& supplements = *certificate.mutable_supplements();
-  if (std::ranges::find(supplements, event.id()) != supplements.end())
+  if (std::ranges::contains(supplements, event.id()))
     return fail(Reason::EXISTS_ALREADY, "id",
                 "the supplement " + event.id() + " was already added to the goods received under this certificate",
                 "For a further delivery, use another id.");

@@ -112,7 +112,7 @@ Result<void> require_either_side(const Context& context, const v1::CertificateRe
 
 Result<void> require_state(const Context& context, const v1::CertificateRecord& certificate) {
   const std::vector<int> states = states_before(*event_kind_named(context.event_name), context.rules_version);
-  if (std::ranges::find(states, static_cast<int>(certificate.state())) != states.end()) return {};
+  if (std::ranges::contains(states, static_cast<int>(certificate.state()))) return {};
   std::string message =
       concat({"the certificate is ", state_label(certificate.state()), ", but this event requires the state "});
   for (std::size_t index = 0; index < states.size(); ++index) {

@@ -77,7 +77,7 @@ void note_measures(const Context& context, v1::CertificateRecord& certificate) {
   if (!context.has(RulesFeature::kMeasuresNotedOnArrival)) return;
   const auto note = [&](const std::optional<v1::MeasureRecord>& measure) {
     auto& noted = *certificate.mutable_measures();
-    if (measure && std::ranges::find(noted, measure->id()) == noted.end()) *noted.Add() = measure->id();
+    if (measure && !std::ranges::contains(noted, measure->id())) *noted.Add() = measure->id();
   };
   note(trade_bar(context, certificate.exporter()));
   const OriginSet origins = origins_of(certificate);

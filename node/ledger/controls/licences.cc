@@ -57,7 +57,7 @@ Result<v1::LicenceRecord> load_valid_licence(const Context& context, const std::
                 concat({"the licence ", id, " expired on ", format_date(licence->until_day()),
                         ", but must be valid on ", format_date(day)}),
                 "Check the licence's id and the dates.");
-  if (std::ranges::find(kinds, licence->kind()) == kinds.end())
+  if (!std::ranges::contains(kinds, licence->kind()))
     return fail(Reason::WRONG_STATE, "licence",
                 concat({"the licence ", id, " is of the kind ", licence->kind(), ", which does not allow this action"}),
                 "To record mined diamonds, name a mine or digger licence. To record a purchase, name a buyer or "

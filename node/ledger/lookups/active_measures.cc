@@ -82,7 +82,7 @@ std::optional<v1::MeasureRecord> partial_export(const Context& context, std::str
 Result<void> require_open_zone(const Context& context, std::string_view exporter, std::string_view zone) {
   TRY(require_area_open(context, exporter, zone));
   const auto measure = partial_export(context, exporter);
-  if (!measure || std::ranges::find(measure->zones(), zone) != measure->zones().end()) return {};
+  if (!measure || std::ranges::contains(measure->zones(), zone)) return {};
   const std::string zones = absl::StrJoin(measure->zones(), ", ");
   return fail(Reason::ZONE_NOT_ALLOWED, "zone",
               concat({"the measure ", measure->id(), " allows ", exporter,

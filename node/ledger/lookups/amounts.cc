@@ -82,7 +82,7 @@ Result<void> require_received_parcels(std::uint32_t parcels) {
 }
 
 Result<void> require_rough_code(std::string_view code, std::string_view field) {
-  if (std::ranges::find(kRoughCodes, code) != kRoughCodes.end()) return {};
+  if (std::ranges::contains(kRoughCodes, code)) return {};
   return fail(Reason::HS_NOT_ROUGH, std::string(field), concat({code, " is not an HS code for rough diamonds"}));
 }
 

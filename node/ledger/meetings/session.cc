@@ -22,7 +22,7 @@ constexpr std::int64_t kMinuteMs = 60'000;
 constexpr std::int64_t kMeetingDaysMax = 7;
 
 bool signed_in(const v1::MeetingRecord& meeting, const std::string& party) {
-  return std::ranges::find(meeting.signed_in(), party) != meeting.signed_in().end();
+  return std::ranges::contains(meeting.signed_in(), party);
 }
 
 /// Returns the end of the meeting's session. The limit also cuts short a meeting that an older rules version allowed.

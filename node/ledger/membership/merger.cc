@@ -67,15 +67,13 @@ Result<void> apply(Context& context, const v1::ParticipantMerge& event) {
                 "The network's current rules do not allow a second merger proposal for the same participant. Agree to "
                 "the proposed merger, or wait until the network has upgraded its rules.");
   const std::string& signer = context.signer.party();
-  if (std::ranges::find(record->agreed(), signer) != record->agreed().end())
+  if (std::ranges::contains(record->agreed(), signer))
     return fail(Reason::EXISTS_ALREADY, "", concat({signer, " has already agreed to this merger"}),
                 "No action is needed.");
   record->set_code(event.code());
   record->set_into(event.into());
   record->add_agreed(signer);
-  const auto agrees = [&](const std::string& party) {
-    return std::ranges::find(record->agreed(), party) != record->agreed().end();
-  };
+  const auto agrees = [&](const std::string& party) { return std::ranges::contains(record->agreed(), party); };
   if (agrees(event.code()) && agrees(event.into()) && agrees(acting_chair(context))) {
     TRY(merge(context, event));
     record->set_done_ms(context.now.value);

@@ -21,8 +21,7 @@ Result<void> apply(Context& context, const v1::ObserverAdmit& event) {
                 "For a new observer, choose another code.");
   if (context.transaction.contains(signing_key_key(event.public_key())))
     return fail(Reason::KEY_EXISTS, "public_key", "this key is already registered");
-  if (context.has(RulesFeature::kFixedObserverKinds) &&
-      std::ranges::find(kKindsOfObservers, event.kind()) == kKindsOfObservers.end())
+  if (context.has(RulesFeature::kFixedObserverKinds) && !std::ranges::contains(kKindsOfObservers, event.kind()))
     return fail(Reason::FIELD_OUT_OF_RANGE, "kind",
                 concat({"the kind of observer must be ", kIndustry, ", ", kCivilSociety, " or other"}),
                 "Choose one of these three kinds.");

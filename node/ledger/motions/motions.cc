@@ -56,7 +56,7 @@ void store_motion(Context& context, const v1::MotionRecord& motion) {
 }
 
 void add_code(Codes& codes, const std::string& code) {
-  if (std::ranges::find(codes, code) != codes.end()) return;
+  if (std::ranges::contains(codes, code)) return;
   *codes.Add() = code;
   std::ranges::sort(codes);
 }
@@ -180,8 +180,7 @@ std::string party_concerned(const Context& context, const std::string& subject) 
   const std::size_t colon = subject.find(':');
   if (colon == std::string::npos) return "";
   std::string about = subject.substr(colon + 1);
-  if (std::ranges::find(kMeasureSubjectPrefixes, subject.substr(0, colon + 1)) == kMeasureSubjectPrefixes.end())
-    return about;
+  if (!std::ranges::contains(kMeasureSubjectPrefixes, subject.substr(0, colon + 1))) return about;
   const auto measure = context.transaction.find<v1::MeasureRecord>(about);
   return measure ? measure->target() : "";
 }

@@ -79,7 +79,7 @@ Result<std::string> put_proposal(Context& context, const v1::MotionOpen& motion)
   KIMBERLITE_ASSERT(content, "the event in a motion was validated when the envelope was opened");
   if (Result<void> sound = check_content(context, motion, *content); !sound) return std::unexpected(sound.error());
   const Result<void> dry_run = dry_run_proposal(context, *content, motion);
-  const bool passes = dry_run || std::ranges::find(kTemporaryErrors, dry_run.error().reason) != kTemporaryErrors.end();
+  const bool passes = dry_run || std::ranges::contains(kTemporaryErrors, dry_run.error().reason);
   if (!passes) return proposal_error(*content, dry_run.error());
   if (context.has(RulesFeature::kEveryKeyProvesPossession))
     if (const Result<void> proven = check_key_proofs(context, *content->message); !proven)

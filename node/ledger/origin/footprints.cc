@@ -28,7 +28,7 @@ bool signed_by_expert(const Context& context) {
   const auto group = context.transaction.find<v1::GroupRecord>(kExperts);
   if (!group) return false;
   const std::string& party = context.signer.party();
-  const auto is_in = [&](const auto& members) { return std::ranges::find(members, party) != members.end(); };
+  const auto is_in = [&](const auto& members) { return std::ranges::contains(members, party); };
   if (is_in(group->observers())) return true;
   return is_root_key(context.signer) && (group->chair() == party || is_in(group->members()));
 }

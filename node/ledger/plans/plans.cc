@@ -68,7 +68,7 @@ Result<void> check_content(const Context& context, const v1::PlanPropose& event)
 /// Returns true if one of the plan's monitors signs with its root key or observer key.
 bool signed_by_monitor(const Context& context, const v1::PlanRecord& plan) {
   const std::string& party = context.signer.party();
-  return signed_by_root_or_observer(context) && std::ranges::find(plan.monitors(), party) != plan.monitors().end();
+  return signed_by_root_or_observer(context) && std::ranges::contains(plan.monitors(), party);
 }
 
 void store(Context& context, const v1::PlanRecord& plan) {

@@ -22,8 +22,7 @@ namespace {
 constexpr int kCommentsMax = 20;
 
 bool is_team_member(const v1::ReviewRecord& record, const std::string& party) {
-  return std::ranges::find(record.governments(), party) != record.governments().end() ||
-         std::ranges::find(record.observers(), party) != record.observers().end();
+  return std::ranges::contains(record.governments(), party) || std::ranges::contains(record.observers(), party);
 }
 
 int team_size(const v1::ReviewRecord& record) {

@@ -29,7 +29,7 @@ Result<void> check_impartial(const v1::ReviewRecord& record, std::set<std::strin
     return fail(Reason::NOT_ELIGIBLE, std::string(field), concat({party, why}), remedy);
   };
   if (party == record.participant()) return refuse(" is the participant under review", "Name another team member.");
-  if (std::ranges::find(record.recused(), party, &v1::Recusal::party) != record.recused().end())
+  if (std::ranges::contains(record.recused(), party, &v1::Recusal::party))
     return refuse(" left this team because of a conflict of interest", "Name another team member.");
   if (!team.insert(party).second)
     return refuse(" appears twice in the team", "List each member once, and do not repeat the leader.");

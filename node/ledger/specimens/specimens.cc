@@ -100,7 +100,7 @@ Result<void> apply(Context& context, const v1::PrefixRegister& event) {
       record->done_ms() != 0)
     record = v1::PrefixRequestRecord();
   const std::string& signer = context.signer.party();
-  if (std::ranges::find(record->agreed(), signer) != record->agreed().end())
+  if (std::ranges::contains(record->agreed(), signer))
     return fail(Reason::EXISTS_ALREADY, "",
                 concat({signer, " has already agreed to this prefix for certificate numbers"}),
                 "No action is needed. The prefix is assigned when both the participant and the Chair have agreed.");

@@ -40,7 +40,7 @@ std::optional<ValidatorChange> validator_change_by(const StateReader& state, Dry
   const ledger::VotingSet after = ledger::voting_set(facts::state_with(state, *changes));
   ValidatorChange change{.before = before.validators, .after = after.validators};
   for (const ledger::Candidate& candidate : after.candidates)
-    if (std::ranges::find(before.candidates, candidate) == before.candidates.end())
+    if (!std::ranges::contains(before.candidates, candidate))
       change.after = with_replaced_key(change.after, candidate.node);
   if (change.after.all() == change.before.all()) return std::nullopt;
   return change;
@@ -55,7 +55,7 @@ std::optional<EventWarning> quorum_warning(const ValidatorChange& change, const 
   for (const Validator& validator : change.after.all())
     if (!change.before.index_of(validator.key))
       new_keys.push_back(validator.participant);
-    else if (std::ranges::find(offline_now, validator.participant) != offline_now.end())
+    else if (std::ranges::contains(offline_now, validator.participant))
       offline.push_back(validator.participant);
   const std::size_t online = change.after.size() - offline.size() - new_keys.size();
   if (online >= change.after.quorum_size()) return std::nullopt;

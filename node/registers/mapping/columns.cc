@@ -97,7 +97,7 @@ Result<std::vector<std::string>> event_columns(const Table& table, std::uint32_t
   for (const std::string& name : table.names) {
     const std::string key = column_key(name);
     const bool known = key != kProblemKey && (line_keys.contains(key) || later_keys.contains(key));
-    if (known && std::ranges::find(keys, key) != keys.end())
+    if (known && std::ranges::contains(keys, key))
       return fail(Reason::BAD_REQUEST, "header", "the column \"" + key + "\" appears twice",
                   "Remove or rename one of the two columns.");
     keys.push_back(known ? key : std::string());

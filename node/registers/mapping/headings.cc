@@ -175,7 +175,7 @@ HeadingMeaning meaning_in_ledger_units(std::string_view words) {
   if (auto keys = keys_of_words(words); !keys.empty()) return {std::move(keys), false, {}};
   for (const auto& [unit, key] : known_headings().units) {
     const auto keys = keys_of_words(without_outer_word(words, unit));
-    if (std::ranges::find(keys, key) != keys.end()) return {{key}, true, {}};
+    if (std::ranges::contains(keys, key)) return {{key}, true, {}};
   }
   return {};
 }

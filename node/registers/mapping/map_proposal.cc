@@ -231,7 +231,7 @@ class Proposer {
       if (const auto* field = field_named(key); field != nullptr && fit(column, *field) >= least)
         fields.push_back(field);
     if (const auto* own = field_named(column.own_key);
-        own != nullptr && fit(column, *own) >= least && std::ranges::find(fields, own) == fields.end())
+        own != nullptr && fit(column, *own) >= least && !std::ranges::contains(fields, own))
       fields.insert(is_declared(*own) ? fields.end() : fields.begin(), own);
     return fields;
   }

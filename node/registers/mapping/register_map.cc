@@ -294,7 +294,7 @@ std::string format_register_map(const RegisterMap& map, std::span<const Question
   for (const auto& [name, key] : map.columns) write("columns", name, key);
   for (std::size_t at = 0; at < answer_parts().size(); ++at) {
     const AnswerPart& part = answer_parts()[at];
-    const bool is_asked = std::ranges::find(questions, part.name, &Question::part) != questions.end();
+    const bool is_asked = std::ranges::contains(questions, part.name, &Question::part);
     if (at >= kPartsAlwaysWritten && (map.*part.answers).empty() && !is_asked) continue;
     text << "\n# " << part.comment << "\n[" << part.name << "]\n";
     for (const auto& [name, value] : map.*part.answers) write(part.name, name, value);

@@ -17,7 +17,7 @@ constexpr std::array<std::string_view, 7> kFormatElements{
     "number-style", "currency-style", "percentage-style", "date-style", "time-style", "text-style", "boolean-style"};
 
 bool is_format(std::string_view element) {
-  return std::ranges::find(kFormatElements, element) != kFormatElements.end();
+  return std::ranges::contains(kFormatElements, element);
 }
 
 int digits_in(std::string_view attribute, int otherwise) {

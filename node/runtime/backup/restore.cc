@@ -66,7 +66,7 @@ std::vector<Placement> place_files(const Backup& backup, const std::filesystem::
     const std::string folder = file.begin()->string();
     if (folder == kViewingKeysFolder)
       add(file, configuration.viewing_keys_dir / file.lexically_relative(folder), kPrivateData);
-    else if (std::ranges::find(kEvidenceFolders, folder) != kEvidenceFolders.end())
+    else if (std::ranges::contains(kEvidenceFolders, folder))
       add(file, configuration.data_dir / file, kPrivateData);
     else if (is_attachment(file))
       add(file, configuration.data_dir / file, kAttachment);

@@ -16,7 +16,7 @@ Result<void> verify_file(const Backup& backup, const std::filesystem::path& file
     return damaged_backup(backup.path_of(file), "the document was already damaged when the backup was made");
   if (backup.is_locked()) return backup.check_stored(file);
   TRY(backup.source(file)([](std::string_view) { return Result<void>(); }));
-  const bool is_database = std::ranges::find(kDatabases, file.native()) != kDatabases.end();
+  const bool is_database = std::ranges::contains(kDatabases, file.native());
   if (is_database && !backup.is_encrypted() && tables::is_damaged(backup.path_of(file), [] { return false; }))
     return damaged_backup(backup.path_of(file), "the database fails its integrity check");
   return {};

@@ -30,7 +30,7 @@ void log_double_signers(const ValidatorSet& voters, const consensus::QuorumCerti
                         const consensus::QuorumCertificate& other) {
   std::vector<std::string> both;
   for (const auto signer : other.validators)
-    if (std::ranges::find(ours.validators, signer) != ours.validators.end()) both.push_back(voters[signer].participant);
+    if (std::ranges::contains(ours.validators, signer)) both.push_back(voters[signer].participant);
   log_event(Level::kError, "epoch_ended_twice",
             {{"epoch", other.epoch.value}, {"signed_both", absl::StrJoin(both, " ")}});
 }
@@ -110,9 +110,7 @@ void RecoveryConflicts::examine_finalization(const consensus::QuorumCertificate&
   const auto link = state.epoch_link(finalization.epoch);
   if (!link || finalization.kind != consensus::VoteKind::kFinalize || state.height_of(finalization.block)) return;
   const auto recovery = finalization_of_link(*link);
-  if (recovery.recovery_proof.empty() ||
-      std::ranges::find(conflicts_, recovery.block, &Conflict::recovery) != conflicts_.end())
-    return;
+  if (recovery.recovery_proof.empty() || std::ranges::contains(conflicts_, recovery.block, &Conflict::recovery)) return;
   const ValidatorSet voters = validators_of(parts_.genesis, state, finalization.epoch);
   if (consensus::verify_message(finalization, finalization.epoch, voters.size(),
                                 consensus::Ed25519VoteVerifier(parts_.genesis.chain_id, voters)))

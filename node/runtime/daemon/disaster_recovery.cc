@@ -362,8 +362,7 @@ Result<void> check_signers(const RecoveryPlan& plan) {
   if (plan.signed_by.size() >= plan.voters().quorum_size()) return {};
   std::string missing;
   for (const Validator& validator : plan.voters().all())
-    if (std::ranges::find(plan.signed_by, validator.participant) == plan.signed_by.end() &&
-        check_may_sign(plan, validator.participant))
+    if (!std::ranges::contains(plan.signed_by, validator.participant) && check_may_sign(plan, validator.participant))
       missing += " " + validator.participant;
   return fail(Reason::NOT_ENOUGH_SIGNATURES, "signatures",
               "the proposal has signatures from " + std::to_string(plan.signed_by.size()) + " root keys, but " +

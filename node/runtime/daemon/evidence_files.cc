@@ -24,7 +24,7 @@ Result<void> restore_evidence(storage::Store& store, const std::filesystem::path
     v1::EvidencePair pair;
     if (!parse_strict(bytes, pair) || file.path().filename() != sha256(bytes).hex())
       log_event(Level::kWarn, "evidence_unreadable", {{"file", file.path().string()}});
-    else if (std::ranges::find(known, bytes) == known.end())
+    else if (!std::ranges::contains(known, bytes))
       TRY(store.put_evidence(bytes));
   }
   return {};

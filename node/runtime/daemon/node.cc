@@ -398,7 +398,7 @@ class RunningNode final : public Node {
   // Adds a rejection to the refusals table, unless the signer is unknown or the node was overloaded or unavailable.
   void record_refusal(const EnvelopePtr& envelope, const ledger::Refusal& refusal) {
     constexpr Reason kNotKept[] = {Reason::OVERLOADED, Reason::UNAVAILABLE, Reason::UNKNOWN_KEY};
-    if (std::ranges::find(kNotKept, refusal.reason) != std::end(kNotKept)) return;
+    if (std::ranges::contains(kNotKept, refusal.reason)) return;
     const auto now = snapshot();
     tables_->add({envelope, refusal.event_index, refusal.reason,
                   ledger::ledger_time(*now, std::max(now->tip().block_time_ms, wall_now_ms()))});
@@ -433,7 +433,7 @@ class RunningNode final : public Node {
   // Logs each warning once, and again only if it clears and comes back.
   void log_warnings(std::vector<std::string> warnings) {
     for (const std::string& why : warnings)
-      if (std::ranges::find(warned_, why) == warned_.end()) log_event(Level::kWarn, "to_mend", {{"why", why}});
+      if (!std::ranges::contains(warned_, why)) log_event(Level::kWarn, "to_mend", {{"why", why}});
     warned_ = std::move(warnings);
   }
 

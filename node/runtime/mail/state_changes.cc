@@ -13,7 +13,7 @@ namespace {
 /// Returns true if the event can move a certificate into `state` from another state.
 bool can_enter(const v1::EventOption& event, int state) {
   const auto is_other = [state](int from) { return from != state; };
-  return std::ranges::find(event.to(), state) != event.to().end() &&
+  return std::ranges::contains(event.to(), state) &&
          (event.from().empty() || std::ranges::any_of(event.from(), is_other));
 }
 

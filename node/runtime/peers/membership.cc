@@ -68,12 +68,11 @@ std::vector<std::string> Membership::addresses_except(const std::set<std::string
   std::vector<std::string> addresses;
   for (const auto& [participant, address] : addresses_) {
     const bool is_own = own_index_ && set_.validators[*own_index_].participant == participant;
-    if (!is_own && std::ranges::find(peers_, participant, &net::PeerAddress::participant) == peers_.end())
+    if (!is_own && !std::ranges::contains(peers_, participant, &net::PeerAddress::participant))
       addresses.push_back(address);
   }
   for (const net::PeerAddress& peer : peers_)
-    if (!reached.contains(peer.participant) && !peer.address.empty() &&
-        std::ranges::find(addresses, peer.address) == addresses.end())
+    if (!reached.contains(peer.participant) && !peer.address.empty() && !std::ranges::contains(addresses, peer.address))
       addresses.push_back(peer.address);
   return addresses;
 }
@@ -104,7 +103,7 @@ void Membership::list_peers() {
         {validator.participant, validator.key, replaced || known == previous_addresses_.end() ? "" : known->second});
   }
   const auto is_listed = [this](const PublicKey& key) {
-    return key == own_key_ || std::ranges::find(peers_, key, &net::PeerAddress::key) != peers_.end();
+    return key == own_key_ || std::ranges::contains(peers_, key, &net::PeerAddress::key);
   };
   for (const ledger::Candidate& candidate : set_.candidates) {
     if (is_listed(candidate.node.key)) continue;
@@ -123,7 +122,7 @@ void Membership::list_known_keys(net::Initiator initiator) {
   std::map<std::string, PublicKey> known_keys = discovered_keys_;
   known_keys.insert(configured_keys_.begin(), configured_keys_.end());
   for (const auto& [participant, key] : known_keys) {
-    if (key == own_key_ || std::ranges::find(peers_, key, &net::PeerAddress::key) != peers_.end()) continue;
+    if (key == own_key_ || std::ranges::contains(peers_, key, &net::PeerAddress::key)) continue;
     const auto override = addresses_.find(participant);
     const auto registered = set_.addresses.find(participant);
     std::string address = override != addresses_.end() ? override->second : "";

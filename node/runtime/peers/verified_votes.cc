@@ -14,7 +14,7 @@ bool VerifiedVotes::verify(const consensus::Vote& vote) const {
   std::deque<consensus::Vote>& known = by_validator_[vote.validator];
   {
     const std::lock_guard lock(mutex_);
-    if (std::ranges::find(known, vote) != known.end()) return true;
+    if (std::ranges::contains(known, vote)) return true;
   }
   on_verification_();
   if (!verifier_.verify(vote)) return false;
@@ -33,7 +33,7 @@ VerifiedVotes::Match VerifiedVotes::match(const consensus::QuorumCertificate& ce
     const consensus::Vote vote = consensus::vote_in(certificate, index);
     if (vote.validator >= validators()) return Match::kSomeUnknown;
     const std::deque<consensus::Vote>& known = by_validator_[vote.validator];
-    if (std::ranges::find(known, vote) != known.end()) continue;
+    if (std::ranges::contains(known, vote)) continue;
     const auto differs = [&](const consensus::Vote& other) {
       return other.view == vote.view && other.block != vote.block;
     };

@@ -170,7 +170,7 @@ std::string Metrics::text(const MetricsSnapshot& now) {
   for (const auto& participant : now.offline)
     impl_->offline.try_emplace(participant, &impl_->offline_family->Add({{"participant", participant}}));
   for (const auto& [participant, gauge] : impl_->offline)
-    gauge->Set(std::ranges::find(now.offline, participant) == now.offline.end() ? 0 : 1);
+    gauge->Set(!std::ranges::contains(now.offline, participant) ? 0 : 1);
   std::set<std::string> retired = std::exchange(impl_->validators, {});
   for (const ValidatorMetrics& one : now.validators) {
     retired.erase(one.participant);

@@ -206,7 +206,7 @@ void RangeFetch::on_timer() {
   std::optional<Time> oldest;  // the send time of the oldest request that timed out
   for (auto& segment : segments_) {
     if (!segment.requested_from) continue;
-    const bool gone = std::ranges::find(peers, *segment.requested_from) == peers.end();
+    const bool gone = !std::ranges::contains(peers, *segment.requested_from);
     if (!gone && now - segment.requested_at < pacer_.timeout()) continue;
     if (gone)
       segment.first_requested_at.erase(*segment.requested_from);  // a disconnected peer will never respond

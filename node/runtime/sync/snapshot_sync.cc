@@ -265,7 +265,7 @@ void SnapshotSync::expire_link_request() {
 
 bool SnapshotSync::is_connected(std::size_t peer) const {
   const auto peers = parts_.connected_peers();
-  return std::ranges::find(peers, peer) != peers.end();
+  return std::ranges::contains(peers, peer);
 }
 
 void SnapshotSync::request_links() {

@@ -28,7 +28,7 @@ constexpr std::string_view kTablesByOrigin[] = {"certificates_origins",
                                                 "write_offs_origins"};
 
 bool names_one_of(const auto& names, std::string_view name) {
-  return std::ranges::find(names, name) != std::end(names);
+  return std::ranges::contains(names, name);
 }
 
 /// Returns the SQL for a row's origins. Tables of records lack the column `origins` that views have.

@@ -127,7 +127,7 @@ Campaign::Campaign(const CampaignOptions& options)
 }
 
 bool Campaign::is_wanted(const Attack& attack) const {
-  return options_.kinds.empty() || std::ranges::find(options_.kinds, attack.name) != options_.kinds.end();
+  return options_.kinds.empty() || std::ranges::contains(options_.kinds, attack.name);
 }
 
 std::uint64_t Campaign::data_folder_bytes(const std::string& code) {

@@ -91,7 +91,7 @@ std::vector<BoundLine> bound_lines(std::size_t validators, std::size_t byzantine
 std::uint64_t growth_allowed(const std::vector<BoundLine>& lines, const std::vector<Bound>& reached) {
   std::uint64_t bytes = 0;
   for (const auto& line : lines) {
-    const bool counts = line.bound == Bound::kStore || std::ranges::find(reached, line.bound) != reached.end();
+    const bool counts = line.bound == Bound::kStore || std::ranges::contains(reached, line.bound);
     if (counts) bytes += line.bytes;
   }
   return bytes;

@@ -46,7 +46,7 @@ Campaign::Campaign(Testbed& testbed, CampaignOptions options) : testbed_(testbed
 
 void Campaign::choose_kinds() {
   for (const auto& kind : fault_kinds()) {
-    const bool wanted = options_.kinds.empty() || std::ranges::find(options_.kinds, kind.name) != options_.kinds.end();
+    const bool wanted = options_.kinds.empty() || std::ranges::contains(options_.kinds, kind.name);
     if (!wanted) continue;
     if (const auto why = missing(kind, testbed_); !why.empty()) {
       // --require exempts these two: a run uses either the relay or the packet switch, and an earlier build must be

@@ -427,7 +427,7 @@ std::string DaemonNetwork::describe() {
 DaemonNetwork::CommandResult DaemonNetwork::run_cli(const std::vector<std::string>& arguments) const {
   std::vector<std::string> all{"--home", folder_.string()};
   all.insert(all.end(), arguments.begin(), arguments.end());
-  const bool json = std::ranges::find(arguments, "--json") != arguments.end();
+  const bool json = std::ranges::contains(arguments, "--json");
   return run(shell_words(cli_, all, json ? ">'" + log_file("kimberlite").string() + "'" : "&1"));
 }
 

@@ -89,7 +89,7 @@ class RecoveryFixture : public ::testing::Test {
   void finalize_with_votes_of(const Words& voters, std::uint64_t number) {
     const std::size_t validators = network_.codes().size();
     Words spare = network_.codes();
-    std::erase_if(spare, [&](const std::string& code) { return std::ranges::find(voters, code) != voters.end(); });
+    std::erase_if(spare, [&](const std::string& code) { return std::ranges::contains(voters, code); });
     spare.resize(validators - quorum(validators));
     stop(spare);
     commit(network_, voters.front(), number);

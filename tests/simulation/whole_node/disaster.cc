@@ -73,7 +73,7 @@ bool Disaster::end_epoch() {
 
 bool Disaster::is_validator(NodeId id) const {
   const auto& voters = deployment_.oracle.log().newest_voters().validators.all();
-  return std::ranges::find(voters, deployment_.participants.code(id), &Validator::participant) != voters.end();
+  return std::ranges::contains(voters, deployment_.participants.code(id), &Validator::participant);
 }
 
 void Disaster::wait_until(const std::function<bool()>& done) {
@@ -129,7 +129,7 @@ std::string Disaster::empty_statement() const {
   const ledger::VotingSet& voters = deployment_.oracle.log().newest_voters();
   const auto& all = voters.validators.all();
   const auto lost = std::ranges::find_if(all, [this](const Validator& validator) {
-    return std::ranges::find(survivors_, deployment_.participants.id_of(validator.participant)) == survivors_.end();
+    return !std::ranges::contains(survivors_, deployment_.participants.id_of(validator.participant));
   });
   v1::Testimony statement;
   statement.set_chain_id(std::string(deployment_.participants.genesis().chain_id.view()));

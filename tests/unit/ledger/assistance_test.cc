@@ -87,7 +87,7 @@ TEST(Assistance, RunsFromNeedToClose) {
 /// and a need that refers to a recommendation is closed only after that is verified.
 bool need_invariants_hold(const World& world, const v1::NeedRecord& need) {
   const auto offered = [&](const std::string& party) {
-    return std::ranges::find(need.offers(), party, &v1::OfferLine::donor) != need.offers().end();
+    return std::ranges::contains(need.offers(), party, &v1::OfferLine::donor);
   };
   const bool from_others = !offered(need.participant()) && (need.donor().empty() || offered(need.donor()));
   const bool both_sides = std::ranges::all_of(need.milestones(), [&](const v1::AssistanceLine& line) {

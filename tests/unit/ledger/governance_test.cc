@@ -164,8 +164,7 @@ void check_motions(const Step& step, Violations& found) {
   for (const auto& [id, motion] : read<v1::MotionRecord>(step.after, "motion/")) {
     if (motion.state() == v1::MOTION_STATE_ADOPTED && !motion.objectors().empty())
       found.push_back(id + " was adopted despite an objection");
-    if (std::ranges::find(motion.objectors(), "WDC") != motion.objectors().end())
-      found.push_back("an observer objected to " + id);
+    if (std::ranges::contains(motion.objectors(), "WDC")) found.push_back("an observer objected to " + id);
   }
 }
 

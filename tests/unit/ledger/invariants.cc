@@ -294,7 +294,7 @@ Violations monitored_exports_are_coapproved(const Step& step) {
   for (const auto& [number, certificate] : step.after.certificates) {
     if (certificate.approvers_size() == 0 || certificate.shipped_ms() == 0) continue;
     const auto& named = certificate.approvers();
-    if (std::ranges::find(named, certificate.coapproved_by()) == named.end())
+    if (!std::ranges::contains(named, certificate.coapproved_by()))
       found.push_back(number + " was shipped without a named expert");
     const bool ordered = first_line(certificate, "cert.coapprove") < first_line(certificate, "cert.ship");
     if (certificate.replaces().empty() && !ordered) found.push_back(number + " was co-approved after it was shipped");

@@ -104,7 +104,7 @@ TEST(Plans, MonitorsInspectExportsBeforeTheyAreShipped) {
 /// and only monitors verify steps.
 bool plan_invariants_hold(const v1::PlanRecord& plan) {
   const auto watches = [&](const std::string& party) {
-    return party != plan.participant() && std::ranges::find(plan.monitors(), party) != plan.monitors().end();
+    return party != plan.participant() && std::ranges::contains(plan.monitors(), party);
   };
   bool all_verified = true;
   for (const v1::StepLine& step : plan.steps()) {
@@ -114,7 +114,7 @@ bool plan_invariants_hold(const v1::PlanRecord& plan) {
     if (step.state() == v1::STEP_STATE_DONE && step.by() != plan.participant()) return false;
     if (step.state() != v1::STEP_STATE_OPEN && plan.state() < v1::PLAN_STATE_AGREED) return false;
   }
-  return std::ranges::find(plan.monitors(), plan.participant()) == plan.monitors().end() &&
+  return !std::ranges::contains(plan.monitors(), plan.participant()) &&
          (plan.state() < v1::PLAN_STATE_AGREED || plan.chair_agrees()) &&
          (plan.state() == v1::PLAN_STATE_FULFILLED) == all_verified;
 }
@@ -122,8 +122,7 @@ bool plan_invariants_hold(const v1::PlanRecord& plan) {
 /// Returns true if a monitor made the inspection and the export belongs to the plan's participant.
 bool inspection_invariants_hold(const World& world, const v1::InspectionRecord& inspection) {
   const auto plan = world.state().record<v1::PlanRecord>("plan/" + inspection.plan());
-  return inspection.by() != plan.participant() &&
-         std::ranges::find(plan.monitors(), inspection.by()) != plan.monitors().end() &&
+  return inspection.by() != plan.participant() && std::ranges::contains(plan.monitors(), inspection.by()) &&
          world.state().certificate(inspection.number()).exporter() == plan.participant();
 }
 

@@ -276,7 +276,7 @@ bool review_invariants_hold(const v1::ReviewRecord& review, bool consented) {
   std::vector<std::string> team(review.governments().begin(), review.governments().end());
   team.insert(team.end(), review.observers().begin(), review.observers().end());
   if (!review.leader().empty()) team.push_back(review.leader());
-  const auto is_in_team = [&](const std::string& party) { return std::ranges::find(team, party) != team.end(); };
+  const auto is_in_team = [&](const std::string& party) { return std::ranges::contains(team, party); };
   const bool begun = review.state() >= v1::REVIEW_STATE_TEAM_NAMED;
   const bool recused = std::ranges::any_of(review.recused(), is_in_team, &v1::Recusal::party);
   return !recused && !is_in_team(review.participant()) &&

@@ -183,7 +183,7 @@ TEST(Actions, FollowTheRulesVersionInForce) {
     const std::string number = certificate_in(world, v1::CERTIFICATE_STATE_ISSUED);
     const auto all = names(offered(world, office_key("BW"), "certificate/" + number));
     EXPECT_THAT(all, Contains("cert.ship")) << rules;
-    EXPECT_EQ(std::ranges::find(all, "cert.note") != all.end(), rules > 1) << rules;
+    EXPECT_EQ(std::ranges::contains(all, "cert.note"), rules > 1) << rules;
   }
 }
 
