@@ -64,12 +64,14 @@ add_custom_target(texts ALL DEPENDS
 
 # Debian's C++ library is older than the compiler's, so the programs bring their own. It is shared, because Debian's
 # libraries must use the same copy. Its path from the programs is the same in the build folder and once installed.
+# One level higher, the folder would make CPack add a needless trigger for ldconfig.
+set(gcc_folder lib/kimberlite/gcc)
 set(gcc_runtime "")
-file(MAKE_DIRECTORY "${CMAKE_BINARY_DIR}/lib/kimberlite")
+file(MAKE_DIRECTORY "${CMAKE_BINARY_DIR}/${gcc_folder}")
 foreach(library IN ITEMS libstdc++.so.6 libgcc_s.so.1)
   execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=${library}
     OUTPUT_VARIABLE original OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
-  set(copy "${CMAKE_BINARY_DIR}/lib/kimberlite/${library}")
+  set(copy "${CMAKE_BINARY_DIR}/${gcc_folder}/${library}")
   add_custom_command(OUTPUT "${copy}" COMMAND "${CMAKE_STRIP}" --strip-unneeded -o "${copy}" "${original}"
     DEPENDS "${original}" VERBATIM)
   list(APPEND gcc_runtime "${copy}")
@@ -77,10 +79,10 @@ endforeach()
 add_custom_target(gcc_runtime DEPENDS ${gcc_runtime})
 foreach(program IN ITEMS kimberlited kimberlite)
   add_dependencies(${program} gcc_runtime)
-  set_target_properties(${program} PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/kimberlite" BUILD_WITH_INSTALL_RPATH ON)
+  set_target_properties(${program} PROPERTIES INSTALL_RPATH "$ORIGIN/../${gcc_folder}" BUILD_WITH_INSTALL_RPATH ON)
 endforeach()
 
-install(FILES ${gcc_runtime} DESTINATION lib/kimberlite)
+install(FILES ${gcc_runtime} DESTINATION ${gcc_folder})
 install(TARGETS kimberlited kimberlite RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}")
 install(FILES "${texts}/kimberlite.1.gz" DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
 install(FILES "${texts}/kimberlited.8.gz" DESTINATION "${CMAKE_INSTALL_MANDIR}/man8")

@@ -32,7 +32,7 @@ CA_CERTIFICATES = "/usr/share/ca-certificates/mozilla"
 # The tarball uses the system's build of these packages. Name resolution and the modules of hardware tokens need it.
 SYSTEM_PACKAGES = {"libc6"}
 # The build puts GCC's runtime libraries into this folder. They are part of every artifact, and do not come from Debian.
-GCC_RUNTIME_FOLDER = "/lib/kimberlite/"
+GCC_RUNTIME_FOLDER = "/lib/kimberlite/gcc/"
 GCC_LICENCE = "GPL-3.0-or-later WITH GCC-exception-3.1"
 # A longer copyright file is reduced to its licence texts. Boost's lists thousands of files that are not compiled in.
 COPYRIGHT_CHARACTERS_MAX = 500_000
