@@ -32,6 +32,10 @@ add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
 # Make __FILE__ relative to the repository root, so that assertion messages do not depend on the checkout's path.
 add_compile_options(-ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
 
+# A GCC that was built for a glibc older than 2.30, as conda-forge's is, measures the timeout of a condition variable on
+# the wall clock. Setting that clock back would then stall the node's background work for as long.
+add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1)
+
 # Debian's Abseil includes <ciso646>, whose #warning is reported even though it is in a system header.
 add_compile_options(-Wno-cpp)
 
