@@ -130,7 +130,7 @@ test('after the approval, the waiting page signs in by itself', async (context) 
 test('the name is in no envelope, and at no other node', async () => {
   const filesWith = (code, text) =>
       readdirSync(join(home, 'nodes', code), {recursive: true, withFileTypes: true})
-          .filter((file) => file.isFile() && contentOf(join(file.path, file.name)).includes(text))
+          .filter((file) => file.isFile() && contentOf(join(file.parentPath, file.name)).includes(text))
           .map(({name}) => name);
   // A running node deletes some of its files.
   const contentOf = (file) => {

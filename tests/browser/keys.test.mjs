@@ -119,7 +119,7 @@ test('closing the browser signs out despite session restore, and the passphrase 
   await browser.go(home);
   await browser.seeHolder('IN-AUTHORITY');
   const files = () => readdirSync(folder, {recursive: true, withFileTypes: true}).filter((one) => one.isFile());
-  const contentOf = ({path, name}) => readFileSync(join(path, name));
+  const contentOf = ({parentPath, name}) => readFileSync(join(parentPath, name));
   // Browsers write page storage to disk a few seconds late.
   await until(
       'the browser wrote that a key was open',

@@ -267,9 +267,9 @@ test('a visitor’s scan of banned goods is red, and gives no reason', async () 
 test('the browser caches no authenticated responses', async () => {
   await browser.close();
   const kept = readdirSync(profile, {recursive: true, withFileTypes: true}).filter((one) => one.isFile());
-  const found = kept.map((one) => readFileSync(join(one.path, one.name), 'latin1'))
+  const found = kept.map((one) => readFileSync(join(one.parentPath, one.name), 'latin1'))
                     .flatMap((text) => text.match(/http:\/\/[\d.]+:\d+\/v1\/[\w/-]+/g) ?? []);
-  assert.ok(kept.some(({path}) => path.includes('Cache_Data')));
+  assert.ok(kept.some(({parentPath}) => parentPath.includes('Cache_Data')));
   assert.deepEqual([...new Set(found)], []);
 });
 
