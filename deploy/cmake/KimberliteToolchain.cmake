@@ -22,7 +22,8 @@ endif()
 
 find_program(KIMBERLITE_MOLD mold)
 if(KIMBERLITE_MOLD)
-  add_link_options(-fuse-ld=mold)
+  # Debian 13's mold cannot read the script with which GCC links libatomic, and nothing here needs that library.
+  add_link_options(-fuse-ld=mold $<$<CXX_COMPILER_ID:GNU>:-fno-link-libatomic>)
 endif()
 
 # By default, GCC collects garbage whenever its heap has doubled, which takes a tenth of its time. With this setting, it
