@@ -3,9 +3,6 @@
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC guesses that a returned reference points into a temporary argument. The tests' keys are in a static cache.
   add_compile_options(-Wno-dangling-reference)
-else()
-  # Clang reports that Debian's RapidCheck uses std::aligned_storage. GCC still reports what the tests themselves use.
-  add_compile_options(-Wno-deprecated-declarations)
 endif()
 
 # tests/run builds only what the chosen tests need. A test named TARGET or TARGET.SUFFIX needs that target, and any other

@@ -39,6 +39,8 @@ add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1)
 
 # Debian's Abseil includes <ciso646>, whose #warning is reported even though it is in a system header.
 add_compile_options(-Wno-cpp)
+# Clang likewise reports that Debian's Boost and RapidCheck use std::aligned_storage. GCC checks the project's own code.
+add_compile_options($<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
 
 # Warnings for the project's own code. Generated code and system headers are exempt.
 add_library(kimberlite_warnings INTERFACE)
