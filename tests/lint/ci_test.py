@@ -1,6 +1,7 @@
 """Tests which steps .ci/run runs, records and skips. Stand-ins replace the steps' work, which is not covered."""
 
 import re
+import shutil
 import sys
 import unittest
 
@@ -66,6 +67,33 @@ class Records(CiCase):
         self.append("README.md")
         self.commit()
         self.assertIn("format", self.missing())
+
+    def test_only_the_steps_that_read_documents_are_repeated_for_them(self) -> None:
+        self.ci("full")
+        for name in ("deploy/manual/a.md", "deploy/manual/pictures/a.png", BASELINE, LINT_BASELINE):
+            self.append(name)
+        self.commit()
+        repeated = "packages format scripts package tests quickstart artifacts reproducible debian13"
+        self.assertEqual(self.missing(), repeated.split())
+        for name in ("consensus/a.cc", "deploy/manual/generate", "tests/data/baseline.txt", "a.md.in"):
+            self.ci("full asan")
+            self.assertNotIn("asan", self.missing())
+            self.append(name)
+            self.commit()
+            self.assertIn("asan", self.missing(), name)
+
+    def test_kept_passes_outlast_the_machine(self) -> None:
+        self.ci("full", status=1, step_fuzz="false")
+        self.ci("keep")
+        self.assertIn("no new pass", self.ci("keep"))
+        shutil.rmtree(self.root / "build/passed")
+        self.assertEqual(self.missing(), ["fuzz", "tsan"])
+        self.ci("full format", status=1, step_format="false")
+        self.assertEqual(self.missing(), ["format", "fuzz", "tsan"])
+        self.append("consensus/a.cc")
+        self.assertIn("uncommitted changes", self.ci("keep", status=1))
+        self.commit()
+        self.assertIn("asan", self.missing())
 
     def test_a_quick_or_narrowed_step_does_not_count(self) -> None:
         self.ci("format")

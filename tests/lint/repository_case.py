@@ -16,11 +16,11 @@ class RepositoryCase(unittest.TestCase):
     def setUp(self) -> None:
         self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
         self.git("init")
+        for name, value in {"user.name": "Test", "user.email": "test@example.org", "commit.gpgsign": "false"}.items():
+            self.git("config", name, value)
 
     def git(self, *arguments: str) -> str:
-        settings = ["-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"]
-        command = ["git", *settings, *arguments]
-        return subprocess.run(command, cwd=self.root, capture_output=True, text=True, check=True).stdout
+        return subprocess.run(["git", *arguments], cwd=self.root, capture_output=True, text=True, check=True).stdout
 
     def commit(self) -> None:
         self.git("add", "--all")
