@@ -8,8 +8,10 @@
 #include <cstdint>
 #include <initializer_list>
 #include <map>
+#include <set>
 #include <utility>
 
+#include "kimberlite/v1/options.pb.h"
 #include "kimberlite/v1/stock.pb.h"
 #include "node/ledger/certificate/deliveries.h"
 #include "node/ledger/certificate/sources.h"
@@ -18,6 +20,7 @@
 #include "node/ledger/transaction.h"
 #include "proto/base/decimal.h"
 #include "proto/confidential/prices.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::facts {
@@ -50,6 +53,10 @@ constexpr auto kChangeLabels = std::to_array<std::pair<std::string_view, std::st
     {"signed", "signed by the buyer"},
 });
 
+/// The counter of corrections is no detail, and the other fields here have comparisons of their own.
+constexpr auto kNotPlainDetails =
+    std::to_array<std::string_view>({"corrections", "usd", "hs", "origins", "unknown_origin", "sources"});
+
 /// Collects the differences between two copies of a record.
 class ChangeList {
  public:
@@ -60,8 +67,13 @@ class ChangeList {
     if (change.before != change.after) changes_.push_back(std::move(change));
   }
   void add_fields(std::initializer_list<const char*> names) {
-    for (const char* name : names) add({name, "", text_in(before_, name), text_in(after_, name)});
+    for (const char* name : names) add_field(name);
   }
+  /// Does nothing if the field was added or skipped before.
+  void add_field(const std::string& name) {
+    if (handled_.insert(name).second) add({name, "", text_in(before_, name), text_in(after_, name)});
+  }
+  void skip_field(const std::string& name) { handled_.insert(name); }
   void add_amount(const char* field, std::int64_t before, std::int64_t after, const std::string& of = "") {
     add({field, of, before == 0 ? "" : format_hundredths(before), after == 0 ? "" : format_hundredths(after)});
   }
@@ -78,13 +90,14 @@ class ChangeList {
     if (change.before != change.after || change.after == kUnopenedPrice) changes_.push_back(std::move(change));
   }
   std::vector<FieldChange> take() && { return std::move(changes_); }
-  static std::string text_in(const boost::json::object& record, const char* name) {
+  static std::string text_in(const boost::json::object& record, std::string_view name) {
     return record.contains(name) ? json_text(record.at(name)) : "";
   }
 
  private:
   const boost::json::object before_;
   const boost::json::object after_;
+  std::set<std::string> handled_;
   std::vector<FieldChange> changes_;
 };
 
@@ -165,10 +178,10 @@ std::vector<FieldChange> changes_of_certificate(const v1::CorrectedRecord& old_c
   list.add_fields({"mined_carats", "mined_origin", "allocated"});
   list.add_amounts("source", carats_held_by_source(before), carats_held_by_source(after));
   list.add_amounts("note", carats_by_note(old_copy.notes()), carats_by_note(new_copy.notes()));
-  list.add_fields({"zone", "issue_date", "expiry_date"});
   // A recorded certificate only repeats its issue date there.
-  if (after.printed_number().empty()) list.add_fields({"ship_date"});
-  list.add_fields({"seals", "exporter_trader", "importer_trader", "private_digest", "scan_digest", "received_carats"});
+  if (!after.printed_number().empty()) list.skip_field("ship_date");
+  for (const std::string& name : plain_details()) list.add_field(name);
+  list.add_fields({"received_carats"});
   list.add_price("received_usd", joined_receipt_commitments(before), joined_receipt_commitments(after));
   list.add_fields({"received_parcels", "receipt_date"});
   add_changed_deliveries(before, after, list);
@@ -181,6 +194,20 @@ std::vector<FieldChange> changes_of_certificate(const v1::CorrectedRecord& old_c
 }
 
 }  // namespace
+
+const std::vector<std::string>& plain_details() {
+  static const std::vector<std::string> kDetails = [] {
+    std::vector<std::string> names;
+    const google::protobuf::Descriptor& amendment = *v1::CorrectCertificate::descriptor();
+    for (int index = 0; index < amendment.field_count(); ++index)
+      if (std::string name = json_name(*amendment.field(index));
+          field_option(*amendment.field(index)).default_() == v1::FieldOption::AS_DECLARED &&
+          !std::ranges::contains(kNotPlainDetails, name))
+        names.push_back(std::move(name));
+    return names;
+  }();
+  return kDetails;
+}
 
 std::vector<FieldChange> changes_between(const v1::CorrectedRecord& before, const v1::CorrectedRecord& after,
                                          const ValueOpener& open) {

@@ -30,6 +30,10 @@ struct FieldChange {
   bool operator==(const FieldChange&) const = default;
 };
 
+/// Returns the JSON names of the fields of a certificate that `correct.certificate` can change, and that are compared
+/// simply as text. The list comes from the schema, in its order.
+const std::vector<std::string>& plain_details();
+
 /// Returns the details that differ, including the carats held from sources and notes, and the receipt. The result has
 /// all plaintext prices of the copies, and the encrypted ones that `open` opens.
 std::vector<FieldChange> changes_between(const v1::CorrectedRecord& before, const v1::CorrectedRecord& after,

@@ -17,15 +17,13 @@ namespace {
 constexpr auto kPrintedDetails = std::to_array<std::string_view>(
     {"importer", "carats", "usd", "parcels", "hs_carats", "hs_usd", "origins", "mined_carats", "mined_origin",
      "issue_date", "expiry_date", "exporter_trader", "importer_trader"});
-/// The other details that an amendment can change, each with the name under which it is listed.
-constexpr auto kUnprintedDetails = std::to_array<std::pair<std::string_view, std::string_view>>({
-    {"source", "sources"},
-    {"note", "sources"},
-    {"zone", "zone"},
-    {"ship_date", "ship_date"},
-    {"seals", "seals"},
-    {"private_digest", "private_digest"},
-});
+
+/// Returns the name under which a check lists the change of a detail that is not printed, or "" for any other change.
+std::string_view unprinted_detail(const FieldChange& change) {
+  if (change.field == "source" || change.field == "note" || change.field == "allocated") return "sources";
+  if (std::ranges::contains(kPrintedDetails, change.field)) return "";
+  return std::ranges::contains(plain_details(), change.field) ? std::string_view(change.field) : "";
+}
 
 bool raises_revision(const v1::CorrectionRecord& correction) {
   return ledger::revision_of(correction.after().certificate()) > ledger::revision_of(correction.before().certificate());
@@ -122,8 +120,8 @@ PrintedChanges Revisions::changes_since(std::uint32_t revision, ChangeDetail det
   for (const v1::CorrectionRecord& correction : corrections_) {
     if (!raises_revision(correction) || correction.after().certificate().revision() <= revision) continue;
     for (const FieldChange& change : changes_between(correction.before(), correction.after()))
-      for (const auto& [field, name] : kUnprintedDetails)
-        if (field == change.field) name_change_once(changes.amended, name);
+      if (const std::string_view name = unprinted_detail(change); !name.empty())
+        name_change_once(changes.amended, name);
   }
   return changes;
 }

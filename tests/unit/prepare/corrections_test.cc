@@ -2,17 +2,20 @@
 // through the command line.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <boost/json.hpp>
 #include <string>
 
 #include "node/facts/corrected_fields.h"
 #include "node/guidance/correction_offers.h"
 #include "node/ledger/corrections/proposals.h"
+#include "node/ledger/corrections/restatement.h"
 #include "node/ledger/state_key.h"
 #include "node/prepare/completion.h"
 #include "node/prepare/corrections/defaults.h"
 #include "node/prepare/corrections/review.h"
 #include "proto/text/event_json.h"
+#include "proto/text/message_json.h"
 #include "tests/unit/rules_5/correction_events.h"
 #include "tests/world/ledger.h"
 
@@ -60,6 +63,33 @@ class GuidedCorrection : public testing::Test {
 
   World world_ = new_world();
 };
+
+/// Gives a field a value other than its default.
+void set_sample(google::protobuf::Message& record, const google::protobuf::FieldDescriptor& field) {
+  using Field = google::protobuf::FieldDescriptor;
+  const google::protobuf::Reflection& reflection = *record.GetReflection();
+  if (field.is_repeated()) return reflection.AddString(&record, &field, "BW");
+  if (field.cpp_type() == Field::CPPTYPE_BOOL) return reflection.SetBool(&record, &field, true);
+  if (field.cpp_type() == Field::CPPTYPE_INT32) return reflection.SetInt32(&record, &field, 1);
+  if (field.cpp_type() == Field::CPPTYPE_UINT32) return reflection.SetUInt32(&record, &field, 1);
+  if (field.cpp_type() == Field::CPPTYPE_INT64) return reflection.SetInt64(&record, &field, 1);
+  reflection.SetString(&record, &field, "BW");
+}
+
+TEST(PlainDetails, AreRestatedAndListedOnceWhenTheyChange) {
+  ASSERT_TRUE(std::ranges::contains(facts::plain_details(), "zone"));
+  v1::CorrectedRecord before;
+  before.mutable_certificate()->set_number(kNumber);
+  for (const std::string& name : facts::plain_details()) {
+    const auto* field = field_named(*v1::CertificateRecord::descriptor(), name);
+    ASSERT_NE(field, nullptr) << "CertificateRecord needs the field " << name;
+    v1::CorrectedRecord after = before;
+    set_sample(*after.mutable_certificate(), *field);
+    EXPECT_TRUE(message_to_json(ledger::restatement_of(after.certificate())).contains(name))
+        << "copy " << name << " in restatement.cc";
+    EXPECT_EQ(std::ranges::count(facts::changes_between(before, after), name, &facts::FieldChange::field), 1) << name;
+  }
+}
 
 TEST_F(GuidedCorrection, OffersFollowTheLatestStep) {
   certificate_in(world_, v1::CERTIFICATE_STATE_SHIPPED);

@@ -97,6 +97,14 @@ TEST_F(PrintedRevisions, ListsTheChangesAsFarAsTheReaderMayKnowThem) {
   EXPECT_EQ(changes(4, facts::ChangeDetail::kAll).amended, Changes{});
 }
 
+TEST_F(PrintedRevisions, AChangeToAllocatedSourcesIsNamed) {
+  accept(world_, office_key("EC"), with(confirm(number_, "EC"), {{"cause", "inspected"}}));
+  accept(world_, office_key("EC"), reexport(world_, "EC-0000001", "IN", {{number_, 100}}, "BW"));
+  number_ = "EC-0000001";
+  accept(world_, office_key("EC"), amend_certificate(world_, number_, {{"allocated", true}}));
+  EXPECT_EQ(changes(1, facts::ChangeDetail::kAll).amended, (Changes{{"sources", "", "", ""}}));
+}
+
 TEST_F(PrintedRevisions, AnotherImportingTraderLeavesThePrintValid) {
   accept(world_, office_key("EC"), correction_of<v1::CorrectTrader>(world_, number_));
   EXPECT_EQ(check(1, issue_).verdict, v1::PAPER_VERDICT_VALID);
