@@ -27,9 +27,10 @@ function pairsOf(values: ActivityValues = {}): [string, string][] {
   const valueOf = (field: string, value: string|number|boolean) => typeof value === 'boolean' ?
       translate(value ? 'option_yes' : 'option_no') :
       optionalText(`activity_value_${field}_${value}`) ?? String(value);
-  return Object.entries(values)
-      .filter(([, value]) => value !== '')
-      .map(([field, value]) => [optionalText(`activity_field_${field}`) ?? field, valueOf(field, value)]);
+  const labelOf = (field: string) => optionalText(`activity_field_${field}`) ?? optionalText(`field_${field}`) ?? field;
+  return Object.entries(values).filter(([, value]) => value !== '').map(([
+                                                                          field, value
+                                                                        ]) => [labelOf(field), valueOf(field, value)]);
 }
 
 function valuesCell(values?: ActivityValues): Child {

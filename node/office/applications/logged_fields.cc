@@ -7,7 +7,10 @@
 #include <utility>
 #include <vector>
 
+#include "kimberlite/v1/event.pb.h"
+#include "kimberlite/v1/options.pb.h"
 #include "proto/base/json_object.h"
+#include "proto/messages/schema.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::office {
@@ -48,9 +51,14 @@ boost::json::object logged_application(const Application& application, const Enc
                              {"references", absl::StrJoin(references, ", ")},
                              {"attachments", absl::StrJoin(files, ", ")}};
   const auto event = parse_object(content.event, "event").value_or(boost::json::object{});
-  for (const char* name : {"importer", "importer_trader", "carats", "parcels", "hs", "basis", "origin", "origins",
-                           "zone", "sources", "imported_carats", "mined_origin"})
-    if (const auto* value = event.if_contains(name)) fields[name] = line_without_prices(*value);
+  const google::protobuf::Descriptor& issue = *v1::CertificateIssue::descriptor();
+  for (int index = 0; index < issue.field_count(); ++index) {
+    const std::string name = json_name(*issue.field(index));
+    const auto* value = event.if_contains(name);
+    // Every entry names the applicant already.
+    if (value == nullptr || field_option(*issue.field(index)).price() || name == "exporter_trader") continue;
+    fields[name] = value->is_bool() ? *value : boost::json::value(line_without_prices(*value));
+  }
   return fields;
 }
 

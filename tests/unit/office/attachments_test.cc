@@ -420,5 +420,21 @@ TEST_F(Inspections, AreLoggedOnceLikeEveryOtherStepAndWithoutPrices) {
   EXPECT_FALSE(values.contains("2577.31")) << values;
 }
 
+TEST_F(Inspections, TheLogShowsThatATraderDroppedAnUnknownOrigin) {
+  json::object event = json::parse(R"({"importer": "IN", "carats": "10", "usd": "5", "basis": "reexport",
+                                       "unknown_origin": true})")
+                           .as_object();
+  accepted(submit({{"event", event}}));
+  EXPECT_EQ(act(kOfficer, "request_changes"), "ok");
+  event.erase("unknown_origin");
+  event["allocated"] = true;
+  EXPECT_EQ(act(kTrader, "submit", {{"event", event}}), "ok");
+  const auto logged = [&](const std::string& column) {
+    return json::parse(select(column + " FROM activity WHERE action = 'application.revise'")).as_object();
+  };
+  EXPECT_EQ(logged("old_values")["unknown_origin"], json::value(true));
+  EXPECT_EQ(logged("new_values")["allocated"], json::value(true));
+}
+
 }  // namespace
 }  // namespace kimberlite::office
