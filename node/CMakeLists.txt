@@ -90,12 +90,15 @@ string(APPEND console_files ",/verifier.css=${console_folder}/verifier.css")
 foreach(script IN ITEMS console public preload offline worker keeper verifier)
   string(APPEND console_files ",/${script}.js=${console_folder}/${script}.js")
 endforeach()
+# The English texts of concerns are generated, and this file has only those that differ from the node's.
+list(REMOVE_ITEM languages words/concerns/en.json)
+string(APPEND console_files ",/words/concerns/en.json=${console_folder}/generated/concerns.json")
 foreach(language IN LISTS languages)
   list(APPEND console "${CMAKE_CURRENT_SOURCE_DIR}/console/${language}")
   string(APPEND console_files ",/${language}=${language}")
 endforeach()
 # Only the type check reads api.ts and tables.ts, so a new column does not rebuild the pages.
-set(console_modules enums.ts phases.ts rules.ts shapes.ts)
+set(console_modules concerns.json enums.ts phases.ts rules.ts shapes.ts)
 list(TRANSFORM console_modules PREPEND "${console_folder}/generated/")
 file(GLOB console_schemas CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/proto/kimberlite/v1/*.proto" tables/policy_*.cc
      api/openapi/schemas/*.json)
@@ -105,7 +108,7 @@ add_custom_command(
   DEPENDS console/generate_types ${console_schemas} ../proto/genesis/parameter_defaults.h ../proto/rules_features.h
           api/http/company_names.cc api/openapi/openapi.cc api/openapi/table_schemas.cc facts/phase.h
           tables/audiences.h tables/custody/holdings_table.cc tables/origins/origin_filters.cc tables/query.h
-          facts/stock_statements.cc
+          facts/stock_statements.cc facts/concerns/concern.cc console/words/concerns/en.json
   COMMENT "Generating the console's types and constants"
   VERBATIM)
 add_custom_command(

@@ -1,9 +1,10 @@
 // Entry point of the standalone verifier: one HTML file that verifies evidence files and proofs without a node.
+import concernsEn from 'generated/concerns.json';
+
 import {VerifierView} from './evidence/verifier_view';
 import {h, replace} from './ui/dom';
 import {icon, useAllIcons} from './ui/icons';
 import concernsAr from './words/concerns/ar.json';
-import concernsEn from './words/concerns/en.json';
 import concernsFr from './words/concerns/fr.json';
 import concernsPt from './words/concerns/pt.json';
 import concernsRu from './words/concerns/ru.json';

@@ -7,11 +7,12 @@ import {readFileSync} from 'node:fs';
 import {after, before, test} from 'node:test';
 
 import {Browser} from './support/browser.mjs';
+import {readConcernTexts} from './support/console_modules.mjs';
 import {startNetwork} from './support/network.mjs';
 import * as office from './support/office.mjs';
 
 const table = JSON.parse(readFileSync('tests/data/concerns.json', 'utf8'));
-const texts = JSON.parse(readFileSync('node/console/words/concerns/en.json', 'utf8'));
+const texts = readConcernTexts();
 /// The other cases need a network under older rules. The pages treat their concerns like any other.
 const cases = table.cases.filter(({network}) => !network);
 const [clean] = cases.filter(({code, stage}) => !code && stage === 'under_way').map(({number}) => number);

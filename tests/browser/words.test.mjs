@@ -6,7 +6,7 @@ import {execFileSync} from 'node:child_process';
 import {readdirSync, readFileSync} from 'node:fs';
 import {test} from 'node:test';
 
-import {generatedAlias, importConsole} from './support/console_modules.mjs';
+import {generatedAlias, importConsole, readConcernTexts} from './support/console_modules.mjs';
 import {startNetwork} from './support/network.mjs';
 
 const {nodes} = await startNetwork({validators: ['BW']});
@@ -62,7 +62,7 @@ const folderOf = {
   'evidence.ts': 'evidence/'
 };
 /// The keys that belong in each folder's translation files. A page that loads only some files needs them there.
-const concernKeys = Object.keys(read('concerns/en.json'));
+const concernKeys = Object.keys(readConcernTexts());
 const checkKeys = Object.keys(read('checks/en.json'));
 const keysByFolder = {
   'checks/': checkKeys,
@@ -195,6 +195,12 @@ test('English texts keep country names outside sentences, and no button reads li
 
 test('no two files define the same text', () => {
   assert.deepEqual([...englishFiles.flatMap(keysIn), ...checkKeys, ...concernKeys].sort(), Object.keys(english).sort());
+});
+
+test('the console replaces only texts of concerns that exist', () => {
+  const replaced = Object.keys(read('concerns/en.json')).filter((key) => /^concern_(text|title)_/.test(key));
+  const isTextOfKind = (key) => key.startsWith('concern_text_') && key.replace('_text_', '_title_') in english;
+  assert.deepEqual(replaced.filter((key) => !isTextOfKind(key)), []);
 });
 
 test('every action of the activity log has a text', () => {

@@ -33,8 +33,9 @@ export function storeLanguage(tag: string): void {
 }
 
 /// The files of one language. "public" translates en/public.ts, "evidence" translates en/custody.ts and en/evidence.ts,
-/// and "console" translates the other files of en/. "concerns" translates concerns/en.json, "schema" has the verdicts
-/// and names of the node's schema, and "reasons" has the advice for refusals. "checks" translates checks/en.json.
+/// and "console" translates the other files of en/. "concerns" translates generated/concerns.json, "schema" has the
+/// verdicts and names of the node's schema, and "reasons" has the advice for refusals. "checks" translates
+/// checks/en.json.
 export type WordsFile = 'public'|'checks'|'evidence'|'console'|'concerns'|'schema'|'reasons';
 
 /// Returns the URL path of a translation file.

@@ -1,6 +1,7 @@
 // Assembles all English texts of the web console from the files in en/.
+import concernKindTexts from 'generated/concerns.json';
+
 import checkTexts from './checks/en.json';
-import concernKindTexts from './concerns/en.json';
 import {actionTexts} from './en/actions';
 import {activityTexts} from './en/activity';
 import {addressTexts} from './en/address';

@@ -9,12 +9,13 @@ import {join} from 'node:path';
 import {buffer} from 'node:stream/consumers';
 import {test} from 'node:test';
 
+import {readConcernTexts} from '../support/console_modules.mjs';
 import {startNetwork} from '../support/network.mjs';
 
 import {fieldOf, labelled, readGenesis, relatedOf, verifyEvidence, verifySingleProof, withRelated} from './evidence_files.mjs';
 
 const {cases} = JSON.parse(readFileSync('tests/data/concerns.json', 'utf8'));
-const texts = JSON.parse(readFileSync('node/console/words/concerns/en.json', 'utf8'));
+const texts = readConcernTexts();
 /// The codes that only a node finds.
 const nodeCodes = [
   'exporter_on_paper', 'footprint_differs', 'footprint_matches', 'measure_proposed', 'origin_unstated',

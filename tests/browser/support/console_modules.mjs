@@ -1,9 +1,13 @@
 // Loads the console's TypeScript modules into a test.
 import {execFileSync} from 'node:child_process';
+import {readFileSync} from 'node:fs';
 
+const generatedFolder = process.env.CONSOLE_GENERATED ?? './build/release/console/generated';
 /// The option that lets esbuild find the modules that the build generated.
-export const generatedAlias =
-    `--alias:generated=${process.env.CONSOLE_GENERATED ?? './build/release/console/generated'}`;
+export const generatedAlias = `--alias:generated=${generatedFolder}`;
+
+/// Returns the English texts of concerns by their keys.
+export const readConcernTexts = () => JSON.parse(readFileSync(`${generatedFolder}/concerns.json`, 'utf8'));
 
 /// Bundles the modules at `paths` below node/console, such as "formats/csv", and returns all their exports. `appended`
 /// is code that runs at the end of the bundle, where it can reach the modules' private names.

@@ -1,5 +1,5 @@
 // The English texts around concerns that only the full console needs. The texts of the concerns themselves are in
-// ../concerns/en.json, because the public page loads them on demand.
+// generated/concerns.json, because the public page loads them on demand.
 export const concernTexts = {
   concerns_view_source: 'View the source',
   concerns_decision: 'I have read the stop above, and I have decided to sign anyway.',
