@@ -75,7 +75,7 @@ target_precompile_headers(test_headers PRIVATE
 function(kimberlite_share_headers)
   get_property(programs DIRECTORY PROPERTY BUILDSYSTEM_TARGETS)
   foreach(program IN LISTS programs)
-    target_precompile_headers(${program} REUSE_FROM test_headers)
+    kimberlite_reuse_headers(${program} test_headers)
   endforeach()
 endfunction()
 

@@ -42,6 +42,14 @@ add_compile_options(-Wno-cpp)
 # Clang likewise reports that Debian's Boost and RapidCheck use std::aligned_storage. GCC checks the project's own code.
 add_compile_options($<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>)
 
+# Makes `target` use the precompiled header of the target `headers`. Where a preset has turned those off, CMake would
+# otherwise warn for every source.
+function(kimberlite_reuse_headers target headers)
+  if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+    target_precompile_headers(${target} REUSE_FROM ${headers})
+  endif()
+endfunction()
+
 # Warnings for the project's own code. Generated code and system headers are exempt.
 add_library(kimberlite_warnings INTERFACE)
 target_compile_options(kimberlite_warnings INTERFACE
