@@ -20,7 +20,7 @@ foreach(sample_name events.ndjson office.json report.txt tour.txt tour_pilot.txt
 endforeach()
 set(sample_files "${CMAKE_BINARY_DIR}/generated/sample_files.cc")
 file(CONFIGURE OUTPUT "${sample_files}" @ONLY CONTENT "@sample_source@};\n")
-set_source_files_properties("${sample_files}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties("${sample_files}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 # Each unit that includes the option parser compiles much of it again, so those sources stay together.
 file(GLOB command_sources CONFIGURE_DEPENDS
   commands/*.cc event/membership_fields.cc monitor/command_monitor.cc run.cc terminal/context.cc terminal/option_checks.cc)
@@ -29,8 +29,8 @@ add_library(kimberlite_commands OBJECT ${command_sources})
 add_library(kimberlite_cli STATIC ${cli_sources} $<TARGET_OBJECTS:kimberlite_commands>
   "${CMAKE_BINARY_DIR}/generated/participant_list.cc" "${sample_files}")
 # The client changes most often. Its units are small, so that an edit is compiled and tested within a minute.
-set_target_properties(kimberlite_commands PROPERTIES UNITY_BUILD_BATCH_SIZE 9)
-set_target_properties(kimberlite_cli PROPERTIES UNITY_BUILD_BATCH_SIZE 25)
+set_target_properties(kimberlite_commands PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
+set_target_properties(kimberlite_cli PROPERTIES UNITY_BUILD_BATCH_SIZE 39)
 # p11-kit accesses keys on PKCS#11 tokens. libbsd reads a passphrase without echo, and restores the terminal on any
 # signal.
 foreach(library kimberlite_cli kimberlite_commands)

@@ -13,10 +13,8 @@ endif()
 
 find_program(KIMBERLITE_CCACHE ccache)
 if(KIMBERLITE_CCACHE)
-  # ccache caches precompiled headers only with these sloppiness settings. Clang must also leave timestamps out of them,
-  # or it rejects a cached one as out of date. The depend mode saves a run of the preprocessor for each miss.
-  set(CMAKE_CXX_COMPILER_LAUNCHER
-    "${CMAKE_COMMAND}" -E env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 "${KIMBERLITE_CCACHE}")
+  set(CMAKE_CXX_COMPILER_LAUNCHER "${CMAKE_CURRENT_LIST_DIR}/compile-cached" "${KIMBERLITE_CCACHE}")
+  # Clang must leave timestamps out of a precompiled header, or it rejects a cached one as out of date.
   add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
 endif()
 
