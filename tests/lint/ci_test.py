@@ -70,7 +70,7 @@ class Records(CiCase):
 
     def test_only_the_steps_that_read_documents_are_repeated_for_them(self) -> None:
         self.ci("full")
-        for name in ("deploy/manual/a.md", "deploy/manual/pictures/a.png", BASELINE, LINT_BASELINE):
+        for name in ("README.md", "deploy/manual/pictures/a.png", BASELINE, LINT_BASELINE):
             self.append(name)
         self.commit()
         repeated = "packages format scripts package tests quickstart artifacts reproducible debian13"
