@@ -52,20 +52,27 @@ boost::json::object logged_application(const Application& application, const Enc
                              {"attachments", absl::StrJoin(files, ", ")}};
   const auto event = parse_object(content.event, "event").value_or(boost::json::object{});
   const google::protobuf::Descriptor& issue = *v1::CertificateIssue::descriptor();
+  std::string prices;
   for (int index = 0; index < issue.field_count(); ++index) {
     const std::string name = json_name(*issue.field(index));
     const auto* value = event.if_contains(name);
     // Every entry names the applicant already.
-    if (value == nullptr || field_option(*issue.field(index)).price() || name == "exporter_trader") continue;
-    fields[name] = value->is_bool() ? *value : boost::json::value(line_without_prices(*value));
+    if (value == nullptr || name == "exporter_trader") continue;
+    if (field_option(*issue.field(index)).price())
+      prices += boost::json::serialize(*value);
+    else
+      fields[name] = value->is_bool() ? *value : boost::json::value(line_without_prices(*value));
   }
+  fields["price"] = prices;
   return fields;
 }
 
 Result<void> log_application_change(Session& session, Activity entry) {
-  if (text_at(entry.before, "remark") != text_at(entry.after, "remark")) entry.after["remark_changed"] = true;
-  entry.before.stable_erase("remark");
-  entry.after.stable_erase("remark");
+  for (const std::string name : {"remark", "price"}) {
+    if (text_at(entry.before, name) != text_at(entry.after, name)) entry.after[name + "_changed"] = true;
+    entry.before.stable_erase(name);
+    entry.after.stable_erase(name);
+  }
   return log_change(session, std::move(entry));
 }
 

@@ -9,9 +9,9 @@
 
 namespace kimberlite::office {
 
-/// Returns the fields for log_application_change().
+/// Returns the fields for log_application_change(), which alone may store them, because they include the price.
 boost::json::object logged_application(const Application& application, const Enclosures& enclosures);
-/// Like log_change(), but says only whether the remark has changed, because it may name a price.
+/// Like log_change(), but says only whether the price has changed, and the remark, which may name one.
 Result<void> log_application_change(Session& session, Activity entry);
 
 }  // namespace kimberlite::office

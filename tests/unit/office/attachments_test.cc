@@ -434,6 +434,16 @@ TEST_F(Inspections, TheLogShowsThatATraderDroppedAnUnknownOrigin) {
   };
   EXPECT_EQ(logged("old_values")["unknown_origin"], json::value(true));
   EXPECT_EQ(logged("new_values")["allocated"], json::value(true));
+  EXPECT_FALSE(logged("new_values").contains("price_changed"));
+}
+
+TEST_F(Inspections, TheLogSaysThatAPriceChangedButNotHow) {
+  accepted(submit({}));
+  const json::value event = json::parse(R"({"importer": "IN", "carats": "10", "usd": "3011.07",
+                                            "hs": [{"hs": "710231", "carats": "10", "usd": "3011.07"}]})");
+  EXPECT_EQ(act(kTrader, "submit", {{"event", event}}), "ok");
+  EXPECT_EQ(select("old_values || new_values FROM activity WHERE action = 'application.revise'"),
+            R"({"revision":1}{"revision":2,"price_changed":true})");
 }
 
 }  // namespace

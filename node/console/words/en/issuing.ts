@@ -288,6 +288,7 @@ export const issuingTexts = {
   activity_field_attachment: 'File',
   activity_field_attachment_id: 'File ID',
   activity_field_attachments: 'Attachments',
+  activity_field_price_changed: 'Price entered or changed',
   activity_field_remark_changed: 'Message entered or changed',
   activity_field_finding_changed: 'Findings entered or changed',
   activity_field_references: 'References',
