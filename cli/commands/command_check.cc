@@ -316,7 +316,7 @@ std::unexpected<Error> unlisted_key_error(bool is_answered, const std::string& i
 
 const char* heading_of_signed_values(bool is_receipt, bool is_outdated) {
   if (is_receipt) return "\nThe office signed these values when it confirmed the import:\n\n";
-  return is_outdated ? "\nThe code has these signed values, which are NOT the current ones:\n\n"
+  return is_outdated ? "\nThe code is NOT the current one. It has these signed values:\n\n"
                      : "\nThe printed certificate must show these signed values:\n\n";
 }
 

@@ -20,7 +20,7 @@ constexpr auto kPrintedDetails = std::to_array<std::string_view>(
 
 /// Returns the name under which a check lists the change of a detail that is not printed, or "" for any other change.
 std::string_view unprinted_detail(const FieldChange& change) {
-  if (change.field == "source" || change.field == "note" || change.field == "allocated") return "sources";
+  if (change.field == "source" || change.field == "note") return "sources";
   if (std::ranges::contains(kPrintedDetails, change.field)) return "";
   return std::ranges::contains(plain_details(), change.field) ? std::string_view(change.field) : "";
 }

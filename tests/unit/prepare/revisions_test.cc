@@ -102,7 +102,7 @@ TEST_F(PrintedRevisions, AChangeToAllocatedSourcesIsNamed) {
   accept(world_, office_key("EC"), reexport(world_, "EC-0000001", "IN", {{number_, 100}}, "BW"));
   number_ = "EC-0000001";
   accept(world_, office_key("EC"), amend_certificate(world_, number_, {{"allocated", true}}));
-  EXPECT_EQ(changes(1, facts::ChangeDetail::kAll).amended, (Changes{{"sources", "", "", ""}}));
+  EXPECT_EQ(changes(1, facts::ChangeDetail::kAll).amended, (Changes{{"allocated", "", "", ""}}));
 }
 
 TEST_F(PrintedRevisions, AnotherImportingTraderLeavesThePrintValid) {
