@@ -21,8 +21,11 @@ CoreHarness::CoreHarness(std::uint64_t undecided_bytes_max, bool leader_connects
   EXPECT_TRUE(startup) << (startup ? "" : startup.error().to_string());
   store_ = std::move(startup->store);
   const auto later = [this](whole_node::Task task) { tasks_.push_back(std::move(task)); };
+  // After reconnect_with_new_key(), a peer's key is no longer the one in validators().
   const auto index = [this](const PublicKey& peer) {
-    return static_cast<ValidatorIndex>(*validators().index_of(peer));
+    const auto key = std::ranges::find(keys_, peer, &SecretKey::public_key);
+    EXPECT_TRUE(key != keys_.end()) << "the node addresses a key that no peer has";
+    return static_cast<ValidatorIndex>(key - keys_.begin());
   };
   process_ = std::make_unique<whole_node::Process>(
       whole_node::ProcessOptions{.genesis = network_.genesis(),
