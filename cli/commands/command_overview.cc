@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "cli/commands/examples.h"
+#include "proto/text/help_wrapping.h"
 
 namespace kimberlite::cli {
 namespace {

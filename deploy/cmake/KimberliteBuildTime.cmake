@@ -26,8 +26,11 @@ if(CMAKE_CXX_FLAGS_RELEASE STREQUAL -O2 AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   set(light_optimization -O1 -fno-inline-functions-called-once)
   # These passes do little for code that mostly calls functions. Without them, GCC's guesses about uninitialized variables
   # are false, so only the preset dev makes them.
-  list(APPEND light_optimization -fno-dse -fno-forward-propagate -fno-ipa-modref -fno-thread-jumps
-    -fno-tree-loop-optimize -fno-tree-pta -Wno-maybe-uninitialized)
+  list(APPEND light_optimization -Wno-maybe-uninitialized -fira-region=one
+    -fno-cprop-registers -fno-dse -fno-forward-propagate -fno-if-conversion -fno-if-conversion2 -fno-ipa-modref
+    -fno-move-loop-invariants -fno-shrink-wrap -fno-thread-jumps -fno-tree-bit-ccp -fno-tree-ch -fno-tree-copy-prop
+    -fno-tree-dominator-opts -fno-tree-dse -fno-tree-loop-optimize -fno-tree-pta -fno-tree-reassoc -fno-tree-sink
+    -fno-tree-slsr)
 endif()
 foreach(target IN LISTS coordinating_targets supporting_targets)
   target_compile_options(${target} PRIVATE ${light_optimization})

@@ -30,7 +30,7 @@
 #include "node/prepare/request/completion_request.h"
 #include "proto/base/formats.h"
 #include "proto/base/printable.h"
-#include "proto/text/help_format.h"
+#include "proto/text/help_wrapping.h"
 #include "proto/text/message_json.h"
 
 namespace kimberlite::cli {

@@ -57,10 +57,10 @@ std::string month_end_in(std::string cell, const std::string& year, bool is_unde
   // A spreadsheet stores "March 2027" as the first of that month, and saves it in CSV as "Mar-27".
   if (is_under_month && parse_date(cell) && cell.ends_with("-01")) cell.erase(cell.rfind('-'));
   MonthWords words(cell);
-  if (words.years.empty() && is_year(year)) words.years = {std::stoi(year)};
+  if (words.years.empty() && is_year(year)) words.years.push_back(std::stoi(year));
   if (is_under_month && words.years.empty() && words.names.size() == 1 && words.numbers.size() == 1 &&
       !is_decimal_digit(cell.front())) {
-    words.years = {kCentury + words.numbers.front()};
+    words.years.push_back(kCentury + words.numbers.front());
     words.numbers.clear();
   }
   const bool may_be_day = !is_under_month && only_digits(cell);
