@@ -386,8 +386,9 @@ bool DaemonNetwork::wait_ready(const std::string& code, std::int64_t timeout_ms,
     cli::NodeClient quick(address(code), 1'000);
     const auto status = quick.status();
     if (!status || (progressing && !status->progressing())) return false;
-    // A client from before a restart reports its last failure until it has connected again.
-    return !clients_.contains(code) || client(code).status().has_value();
+    // The test's own client must be connected too. Its first attempt can time out on a busy machine, and after a
+    // restart, it reports its last failure until it has connected again.
+    return client(code).status().has_value();
   });
 }
 

@@ -114,7 +114,7 @@ class DaemonNetwork {
   int signal(const std::string& code, int number);
   /// Kills all running nodes at once, and waits for them to exit.
   void kill_all();
-  /// Waits until the node responds and, if `progressing` is set, reports that it is making progress.
+  /// Waits until the node responds to client() and, if `progressing` is set, reports that it is making progress.
   bool wait_ready(const std::string& code, std::int64_t timeout_ms = kWaitTimeoutMs, bool progressing = true);
   bool wait_all_ready(std::int64_t timeout_ms = kWaitTimeoutMs);
   /// Waits until all running nodes have the same height (at least `height`), log root and state root, and each has

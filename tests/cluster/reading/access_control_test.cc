@@ -155,7 +155,8 @@ class Readers : public testing::Test {
     event.mutable_certificate_issue()->mutable_hs_lines(0)->set_value_cents(kPriceCents);
     const auto office = network_->wallet().office("BW", "BW-AUTHORITY").value();
     const auto issued = network_->client("BW").submit(network_->sign(office, event), kWaitTimeoutMs);
-    ASSERT_TRUE(issued && issued->outcome() == v1::OUTCOME_FINAL);
+    ASSERT_TRUE(issued) << issued.error().to_string();
+    ASSERT_EQ(issued->outcome(), v1::OUTCOME_FINAL) << issued->refusal().reason();
     ASSERT_TRUE(network_->wait_equal(1, kWaitTimeoutMs)) << network_->describe();
     for (const std::string& code : network_->codes())
       ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
