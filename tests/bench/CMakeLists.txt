@@ -14,6 +14,8 @@ target_link_libraries(kimberlite-bench PRIVATE
   RocksDB::rocksdb-shared OpenSSL::SSL CLI11::CLI11 absl::synchronization PkgConfig::zip)
 # Use the same allocator as the nodes, because the clients compete with them for the machine.
 kimberlite_use_jemalloc(kimberlite-bench)
+# The scripts in this folder need these too, so that one target prepares every benchmark.
+add_dependencies(kimberlite-bench reserve_ports shifted_clock)
 
 add_executable(bench_tests distances.cc distances_test.cc soak_checker.cc soak_checker_test.cc)
 target_link_libraries(bench_tests PRIVATE kimberlite_warnings kimberlite_proto GTest::gtest_main)
