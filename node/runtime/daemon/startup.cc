@@ -15,6 +15,7 @@
 #include "node/ledger/voting_set.h"
 #include "node/office/ownership.h"
 #include "node/runtime/core/voting_eligibility.h"
+#include "node/runtime/daemon/confirmed_checks.h"
 #include "node/runtime/daemon/key_ties.h"
 #include "node/runtime/daemon/restored_key.h"
 #include "node/runtime/platform/log.h"
@@ -37,8 +38,6 @@ constexpr TimeMs kEarliestPlausibleTime{1'767'225'600'000};  // 2026-01-01T00:00
 constexpr std::int64_t kClockBehindMaxMs = 60'000;
 // Number of hex digits of the public key that appear in the journal's file name.
 constexpr std::size_t kJournalNameKeyChars = 16;
-// A running node changes its store and journal while they are read, so a problem counts only if it shows this often.
-constexpr int kRunningCheckAttemptsMax = 3;
 
 Result<std::string> read_configured_file(const std::filesystem::path& file, std::string_view what) {
   std::ifstream stream(file, std::ios::binary);
@@ -284,12 +283,8 @@ bool has_open_store(const Configuration& configuration) {
 }
 
 StoreChecks check_next_start(const Configuration& configuration, const Identity& identity, TimeMs now) {
-  StoreChecks checks = check_store_once(configuration, identity, now);
-  for (int attempt = 1; attempt < kRunningCheckAttemptsMax; ++attempt) {
-    if ((checks.height && checks.vote_problem.empty()) || !has_open_store(configuration)) break;
-    checks = check_store_once(configuration, identity, now);
-  }
-  return checks;
+  const auto check = [&] { return check_store_once(configuration, identity, now); };
+  return has_open_store(configuration) ? confirmed_checks(check) : check();
 }
 
 Result<Startup> prepare(const Configuration& configuration, TimeMs now) {
