@@ -228,6 +228,8 @@ TEST_F(HostilePeers, DoubleVoteProducesEvidence) {
     EXPECT_NE(reported.output.find(on_ledger), std::string::npos) << reported.output;
     EXPECT_NE(reported.output.find(since), std::string::npos) << reported.output;
   }
+  // The report went through the target's node, and the record is read at another government's.
+  ASSERT_TRUE(network_.wait_equal(2, kWaitTimeoutMs)) << network_.describe();
   const auto record = network_.run_cli({"show", on_ledger});
   EXPECT_NE(record.output.find(attacker_), std::string::npos) << record.output;
   expect_serving(2);
