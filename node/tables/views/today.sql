@@ -14,7 +14,8 @@ CREATE INDEX certificates_received_by_importer ON certificates (importer, ship_d
 CREATE INDEX lots_by_holder ON lots (holder);
 
 -- The reporting periods that have ended, each with the last day for its report. Periods that ended before the ledger
--- began are omitted, because they were reported elsewhere.
+-- began are omitted, because they were reported elsewhere. The LIMIT keeps SQLite from merging this view into a larger
+-- query, where the order of its rows would depend on SQLite's version.
 CREATE VIEW periods AS
 WITH RECURSIVE ledger(began) AS (  -- Under old rules versions, the first event can precede the genesis time.
   SELECT max(at, coalesce((SELECT began FROM network), '')) FROM (SELECT at FROM events ORDER BY log_index LIMIT 1)
@@ -31,14 +32,15 @@ WITH RECURSIVE ledger(began) AS (  -- Under old rules versions, the first event 
   SELECT 'year', substr(begin, 1, 4), date(begin, '+1 year'), 3 FROM years
 )
 SELECT kind, period, ended, date(ended, months || ' months', '-1 day') AS due FROM ends, tables
-WHERE ended <= clock AND ended > (SELECT began FROM ledger);
+WHERE ended <= clock AND ended > (SELECT began FROM ledger) LIMIT -1;
 
--- The reports that participants owe. A notice that a participant is unable to report does not end the duty.
+-- The reports that participants owe. A notice that a participant is unable to report does not end the duty. The
+-- CROSS JOIN lists them period by period in every version of SQLite.
 CREATE VIEW report_duties AS
 SELECT p.code AS participant, 'report of ' || r.kind AS duty, r.period AS about, r.due,
        iif(s.noticed IS NULL, 'unable: ' || s.unable, 'named by the Chair' || coalesce('; unable: ' || s.unable, '')) AS remarks,
        'report_of_' || r.kind AS duty_id
-FROM participants p JOIN periods r ON r.ended > max(coalesce(p.admitted, ''), coalesce(p.connected, ''))
+FROM periods r CROSS JOIN participants p ON r.ended > max(coalesce(p.admitted, ''), coalesce(p.connected, ''))
 LEFT JOIN statistics s ON s.key = p.code || '-' || r.period
 WHERE p.key IN connected_participants AND (r.kind <> 'production' OR p.role IS NOT 'trader') AND coalesce(s.version, 0) = 0
   AND NOT EXISTS (SELECT 1 FROM annual_reports a WHERE a.key = p.code || '-' || r.period);
@@ -313,8 +315,9 @@ SELECT participant, duty, about, due, partner, record, event, days_late,
             WHEN event = 'correct.certificate' THEN '/correct?record=certificate/' || about || '&kind=details'
             WHEN record IS NULL THEN '/certificate/' || about
             ELSE '/record/' || record || '/' || about END AS page
-FROM dated JOIN (SELECT DISTINCT duty_id, duty, iif(event = 'cert.correct' AND corrections, 'correct.certificate', event) AS event, next
-                 FROM duties LEFT JOIN rules_features) USING (duty_id)
+FROM (SELECT DISTINCT duty_id, duty, iif(event = 'cert.correct' AND corrections, 'correct.certificate', event) AS event, next
+      FROM duties LEFT JOIN rules_features)
+CROSS JOIN dated USING (duty_id)  -- This lists the duties kind by kind in every version of SQLite.
 WHERE participant IS NOT NULL;
 
 -- The offices that have a valid key, with the roles of their valid keys.
