@@ -35,7 +35,7 @@ SELECT kind, period, ended, date(ended, months || ' months', '-1 day') AS due FR
 WHERE ended <= clock AND ended > (SELECT began FROM ledger) LIMIT -1;
 
 -- The reports that participants owe. A notice that a participant is unable to report does not end the duty. The
--- CROSS JOIN lists them period by period in every version of SQLite.
+-- CROSS JOIN makes SQLite list them period by period, as the releases did. With JOIN, SQLite 3.46 chooses another order.
 CREATE VIEW report_duties AS
 SELECT p.code AS participant, 'report of ' || r.kind AS duty, r.period AS about, r.due,
        iif(s.noticed IS NULL, 'unable: ' || s.unable, 'named by the Chair' || coalesce('; unable: ' || s.unable, '')) AS remarks,
@@ -317,7 +317,7 @@ SELECT participant, duty, about, due, partner, record, event, days_late,
             ELSE '/record/' || record || '/' || about END AS page
 FROM (SELECT DISTINCT duty_id, duty, iif(event = 'cert.correct' AND corrections, 'correct.certificate', event) AS event, next
       FROM duties LEFT JOIN rules_features)
-CROSS JOIN dated USING (duty_id)  -- This lists the duties kind by kind in every version of SQLite.
+CROSS JOIN dated USING (duty_id)  -- The CROSS JOIN makes SQLite list the duties kind by kind, as the releases did.
 WHERE participant IS NOT NULL;
 
 -- The offices that have a valid key, with the roles of their valid keys.
