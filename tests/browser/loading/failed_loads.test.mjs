@@ -37,8 +37,8 @@ function shown() {
   const visible = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility());
   return {
     requested: [...window.requested],
-    // A certificate's copy shows the current minute, which can change between two visits.
-    text: document.querySelector('main').innerText.replace(/^Printed \d.* UTC\.$/m, 'Printed now.'),
+    // Several pages show the ledger's current minute, which can change between two visits.
+    text: document.querySelector('main').innerText.replaceAll(/\d\d:\d\d UTC/g, 'hh:mm UTC'),
     emptyStates: visible('.empty').map((one) => one.innerText),
     offersRetry: visible('.retry').length > 0,
     taskCount: document.querySelector('.nav .count')?.innerText,
