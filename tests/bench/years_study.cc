@@ -297,13 +297,6 @@ bool read_all(cluster::DaemonNetwork& network, const std::string& code, const ch
   return true;
 }
 
-/// Waits until the node's tables include its latest final block.
-bool wait_for_tables(cluster::DaemonNetwork& network, const std::string& code, cli::HttpGet& http) {
-  const auto newest =
-      "/v1/participants?limit=1&wait_for=" + std::to_string(network.client(code).status()->final_height());
-  return cluster::wait_until(kTablesMs, [&] { return http.get(newest).has_value(); });
-}
-
 }  // namespace
 
 bool study_years(const YearsStudy& study, ReportText& text) {
@@ -327,7 +320,7 @@ bool study_years(const YearsStudy& study, ReportText& text) {
   text.line("%zu certificates, final after %.0f s", consignments * kParcelsTogether,
             milliseconds_since(filling) / 1000);
   cli::HttpGet http(network.address(code).http, kResponseTimeoutMs);
-  if (!wait_for_tables(network, code, http)) return false;
+  if (!network.wait_for_tables(code, http, kTablesMs)) return false;
   text.line("in the tables after %.0f s; the node's memory at most %.0f MiB", milliseconds_since(filling) / 1000,
             static_cast<double>(cluster::memory_of(network.pid(code)).resident_peak_bytes) / kMebibytes);
 
@@ -337,7 +330,7 @@ bool study_years(const YearsStudy& study, ReportText& text) {
   network.start(code);
   if (!network.wait_all_ready(kStartTimeoutMs)) return false;
   const double ready = milliseconds_since(started) / 1000;
-  if (!wait_for_tables(network, code, http)) return false;
+  if (!network.wait_for_tables(code, http, kTablesMs)) return false;
   text.line("killed: ready again after %.1f s, its tables after %.1f s\n", ready, milliseconds_since(started) / 1000);
 
   text.line("| query | ms |");

@@ -1,7 +1,6 @@
 #include "tests/cluster/bounds/campaign.h"
 
 #include <algorithm>
-#include <boost/json.hpp>
 #include <chrono>
 #include <csignal>
 #include <cstdio>
@@ -22,7 +21,6 @@ using cluster::kWaitTimeoutMs;
 constexpr std::int64_t kHttpMs = 20'000;
 constexpr std::chrono::seconds kResponseTimeout{5};
 constexpr std::chrono::milliseconds kSampleEvery{50};
-constexpr std::chrono::milliseconds kTablesPollEvery{250};
 constexpr std::uint64_t kTargetFirstNumber = 5'000'000;  // Avoids the other clients' certificate numbers.
 constexpr std::uint64_t kBigFirstNumber = 8'000'000;
 constexpr std::size_t kBigEnvelopes = 24;
@@ -68,20 +66,6 @@ std::map<std::string, double> difference(std::map<std::string, double> after,
 
 std::int64_t growth(std::uint64_t before, std::uint64_t after) {
   return static_cast<std::int64_t>(after) - static_cast<std::int64_t>(before);
-}
-
-/// Waits until the node's query tables have the block that is final now. A node fills them in the background, so after
-/// heavy load they can be tens of megabytes behind, and they catch up at different times on different nodes.
-void wait_for_tables(cluster::DaemonNetwork& network, const std::string& code) {
-  const auto status = network.client(code).status();
-  if (!status) throw std::runtime_error(status.error().to_string());
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kWaitTimeoutMs);
-  while (std::chrono::steady_clock::now() < deadline) {
-    const auto page = cli::HttpGet(network.address(code).http, kHttpMs).get("/v1/published");
-    if (page && boost::json::parse(*page).at("height").to_number<std::uint64_t>() >= status->final_height()) return;
-    std::this_thread::sleep_for(kTablesPollEvery);
-  }
-  throw std::runtime_error("the query tables of " + code + " did not catch up");
 }
 
 /// Resident bytes of the target and of another node, with the bytes that the attack had sent by then.
@@ -131,7 +115,10 @@ bool Campaign::is_wanted(const Attack& attack) const {
 }
 
 std::uint64_t Campaign::data_folder_bytes(const std::string& code) {
-  wait_for_tables(network_, code);
+  // After heavy load, the tables can be tens of megabytes behind, and each node catches up at a different time.
+  cli::HttpGet http(network_.address(code).http, kHttpMs);
+  if (!network_.wait_for_tables(code, http))
+    throw std::runtime_error("the query tables of " + code + " did not catch up");
   return cluster::folder_bytes(network_.folder() / "nodes" / code / "data");
 }
 

@@ -413,6 +413,13 @@ bool DaemonNetwork::wait_equal(std::uint64_t height, std::int64_t timeout_ms) {
   });
 }
 
+bool DaemonNetwork::wait_for_tables(const std::string& code, cli::HttpGet& http, std::int64_t timeout_ms) {
+  const auto status = client(code).status();
+  if (!status) return false;
+  const std::string query = "/v1/participants?limit=1&wait_for=" + std::to_string(status->final_height());
+  return wait_until(timeout_ms, [&] { return http.get(query).has_value(); });
+}
+
 std::string DaemonNetwork::describe() {
   std::string out;
   for (const auto& [code, process] : pids_) {

@@ -17,6 +17,7 @@
 #include "cli/home/wallet.h"
 #include "cli/network/network_writer.h"
 #include "cli/nodes/client.h"
+#include "cli/nodes/http_get.h"
 #include "proto/crypto/ed25519.h"
 #include "tests/world/ports.h"
 
@@ -120,6 +121,10 @@ class DaemonNetwork {
   /// Waits until all running nodes have the same height (at least `height`), log root and state root, and each has
   /// published a checkpoint of its whole log.
   bool wait_equal(std::uint64_t height, std::int64_t timeout_ms = kWaitTimeoutMs);
+  /// Waits until the node's query tables have the block that is final now. The node fills them in the background, and
+  /// `http` must be a client of that node that may read them.
+  [[nodiscard]] bool wait_for_tables(const std::string& code, cli::HttpGet& http,
+                                     std::int64_t timeout_ms = kWaitTimeoutMs);
   /// Returns one status line per running node, for failure messages.
   [[nodiscard]] std::string describe();
   /// The result of a command. run_cli() runs `kimberlite` with this network's folder as its home.

@@ -52,11 +52,8 @@ class Tables : public testing::Test {
     const std::vector<std::string> expected = rows_of(file);
     EXPECT_TRUE(std::ranges::binary_search(expected, std::string("prefixes|BW"))) << when;
     // Reading every view is slow, so wait for the last block first.
-    const std::uint64_t height = test::must(network_.client("BW").status())->final_height();
     cli::HttpGet http(network_.address("BW").http, kHttpMs);
-    ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] {
-      return http.get("/v1/tables?wait_for=" + std::to_string(height)).has_value();
-    })) << when;
+    ASSERT_TRUE(network_.wait_for_tables("BW", http)) << when;
     std::vector<std::string> differing;
     wait_until(kWaitTimeoutMs, [&] {
       differing.clear();

@@ -191,9 +191,7 @@ void expect_stored_contents(DaemonNetwork& network, const StoredTip& tip, std::s
   const auto office = std::make_shared<const cli::AccessKey>("BW", network.folder() / "keys/BW/body-BW-AUTHORITY.key",
                                                              network.genesis().chain_id);
   cli::HttpGet http(network.address("BW").http, kHttpMs, office);
-  // The node serves its log at once, and builds the query tables in the background.
-  const std::string tables_at_tip = "/v1/certificates?limit=1&wait_for=" + std::to_string(tip.height);
-  ASSERT_TRUE(wait_until(kWaitTimeoutMs, [&] { return http.get(tables_at_tip).has_value(); })) << network.describe();
+  ASSERT_TRUE(network.wait_for_tables("BW", http)) << network.describe();
   for (const auto& [path, text] : texts) {
     const auto response = http.get(path);
     EXPECT_TRUE(response && response->contains(text))
