@@ -103,6 +103,7 @@ foreach(file IN LISTS browser_tests)
 endforeach()
 # A high COST makes ctest start the longest tests first, so that both cores are busy until the end.
 set_tests_properties(agreement browser.concerns browser.verdict monitor years PROPERTIES COST 900)
+set_tests_properties(durability_tests.1 durability_tests.3 PROPERTIES COST 60)
 
 # Not registered with ctest, because it needs the previous release, which CI builds from the git history.
 add_executable(upgrade_tests upgrade/upgrade_test.cc)

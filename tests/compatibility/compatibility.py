@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Checks that a build answers as the earlier releases did, or records the answers of a new release.
 
-    tests/compatibility/compatibility.py check BUILD
+    tests/compatibility/compatibility.py newest BUILD           check the newest release's answers
+    tests/compatibility/compatibility.py older BUILD            check those of all other releases
     tests/compatibility/compatibility.py record BUILD RELEASE
 
 BUILD is a build folder with both programs, reserve_ports and shifted_clock. README.md says what is compared.
@@ -86,8 +87,21 @@ def perform(network: Network, part: str, requests: Iterable[str]) -> dict[str, A
     return answers
 
 
+def recorded_releases() -> list[str]:
+    """Returns the releases that have a recording, oldest first."""
+    names = [folder.name for folder in (FOLDER / "releases").iterdir()]
+    return sorted(names, key=lambda name: [int(number) for number in name.split(".")])
+
+
+def recorded_answers(release: str) -> dict[str, dict[str, Any]]:
+    """Returns the release's answers, by part and request."""
+    folder = FOLDER / "releases" / release
+    return {part: recording.read(folder / f"{part}.json") for parts in PARTS.values() for part in parts}
+
+
 def replay(build: pathlib.Path, release: str) -> tuple[dict[str, Any], dict[str, Any]]:
     """Returns the release's answers and the build's answers, by request."""
+    answers = recorded_answers(release)
     recorded: dict[str, Any] = {}
     actual: dict[str, Any] = {}
     with workspace(build) as (folder, port):
@@ -95,29 +109,33 @@ def replay(build: pathlib.Path, release: str) -> tuple[dict[str, Any], dict[str,
         for home, parts in PARTS.items():
             with running(build, folder / home, port, WALL_CLOCKS[home]) as network:
                 for part in parts:
-                    answers = recording.read(FOLDER / f"releases/{release}/{part}.json")
-                    recorded |= answers
-                    actual |= perform(network, part, answers)
+                    recorded |= answers[part]
+                    actual |= perform(network, part, answers[part])
     return recorded, actual
 
 
-def check(build: pathlib.Path) -> None:
+def unrecorded_interfaces(routes: list[str], excused: dict[str, str]) -> list[str]:
+    """Compares the manual's commands and the build's `routes` with the requests of all recordings."""
+    parts = [part for release in recorded_releases() for part in recorded_answers(release).values()]
+    performed = [request for part in parts for request in part if not request.endswith("--help")]
+    return comparison.coverage_gaps(documented_interfaces(routes), performed, excused)
+
+
+def check(build: pathlib.Path, releases: list[str]) -> None:
     exceptions = tomllib.loads((FOLDER / "exceptions.toml").read_text(encoding="utf-8"))
     corrections = exceptions.get("corrected", {})
-    problems = []
-    requests: list[str] = []
-    for release in sorted(folder.name for folder in (FOLDER / "releases").iterdir()):
+    unknown = sorted(corrections.keys() - set(recorded_releases()))
+    problems = [f"Release {release} has no recording. Delete its exceptions." for release in unknown]
+    count = 0
+    for release in releases:
         recorded, actual = replay(build, release)
-        broken = comparison.broken_promises(recorded, actual, corrections.pop(release, []))
+        broken = comparison.broken_promises(recorded, actual, corrections.get(release, []))
         problems += [f"{release}: {problem}" for problem in broken]
-        requests += recorded
-    problems += [f"Release {release} has no recording. Delete its exceptions." for release in corrections]
-    documented = documented_interfaces(actual["GET /v1/openapi"]["names"])
-    performed = [request for request in requests if not request.endswith("--help")]
-    problems += comparison.coverage_gaps(documented, performed, exceptions["unrecorded"])
+        count += len(recorded)
+    problems += unrecorded_interfaces(actual["GET /v1/openapi"]["names"], exceptions["unrecorded"])
     if problems:
         sys.exit("\n".join([*problems, "Repair the build, or see tests/compatibility/README.md for exceptions.toml."]))
-    print(f"All {len(requests)} recorded answers still hold.")
+    print(f"All {count} recorded answers of {', '.join(releases)} still hold.")
 
 
 def create_empty_network(build: pathlib.Path, home: pathlib.Path, port: int) -> None:
@@ -176,8 +194,10 @@ def record(build: pathlib.Path, release: str) -> None:
 
 if __name__ == "__main__":
     match sys.argv[1:]:
-        case ["check", build_folder]:
-            check(pathlib.Path(build_folder).resolve())
+        case ["newest", build_folder]:
+            check(pathlib.Path(build_folder).resolve(), recorded_releases()[-1:])
+        case ["older", build_folder]:
+            check(pathlib.Path(build_folder).resolve(), recorded_releases()[:-1])
         case ["record", build_folder, release_name]:
             record(pathlib.Path(build_folder).resolve(), release_name)
         case _:

@@ -39,8 +39,8 @@ endfunction()
 # Several shards keep each ctest entry short. Each shard repeats the set-up that its tests share.
 kimberlite_unit_test(proto 1 test_world OpenSSL::Crypto PkgConfig::sodium SLOW protected_key_test.cc vector_file.cc)
 kimberlite_unit_test(consensus 1 kimberlite_consensus)
-kimberlite_unit_test(storage 1 kimberlite_storage RocksDB::rocksdb-shared SLOW crash_test.cc database_test.cc
-  store_import_test.cc crash_scenario.cc death_test_style.cc forgetful_env.cc test_chain.cc)
+kimberlite_unit_test(storage 1 kimberlite_storage RocksDB::rocksdb-shared SLOW crash_test.cc damage_test.cc
+  database_test.cc store_import_test.cc crash_scenario.cc death_test_style.cc forgetful_env.cc test_chain.cc)
 kimberlite_unit_test(ledger 1 unit_fixtures Boost::headers)
 # Tests the changes of rules version 3. The `ledger` tests name the version that they apply to, or use the newest.
 kimberlite_unit_test(rules_3 1 kimberlite_guidance unit_fixtures Boost::headers)
@@ -64,10 +64,10 @@ kimberlite_break(unit_wording kimberlite_proto proto/base/explanation.cc "std::s
 kimberlite_unit_test(prepare 1 kimberlite_guidance kimberlite_tables unit_fixtures)
 kimberlite_unit_test(access 1 kimberlite_access unit_fixtures)
 # The tests of the scenario year's tables are all in one process, which writes those tables once.
-kimberlite_unit_test(tables 1 unit_fixtures kimberlite_tables SLOW columns_test.cc connection_pool_test.cc
-  corrected_totals_test.cc explorer_queries_test.cc large_amounts_test.cc origins/year_flows_test.cc parcels_test.cc
-  price_disclosure_test.cc row_filter_test.cc unknown_values_test.cc value_tables_test.cc year_test.cc
-  origins/trade_oracle.cc year_tables.cc)
+kimberlite_unit_test(tables 2 unit_fixtures kimberlite_tables SLOW anomalies_test.cc columns_test.cc
+  connection_pool_test.cc corrected_totals_test.cc explorer_queries_test.cc large_amounts_test.cc
+  origins/year_flows_test.cc parcels_test.cc price_disclosure_test.cc row_filter_test.cc unknown_values_test.cc
+  value_tables_test.cc year_test.cc origins/trade_oracle.cc year_tables.cc)
 # Replays the scenario year with only a few participants connected.
 kimberlite_unit_test(partial_adoption 1 unit_fixtures kimberlite_tables)
 target_sources(unit_partial_adoption PRIVATE tables/year_tables.cc)
@@ -84,7 +84,7 @@ set_source_files_properties(net/outlived_certificate_test.cc PROPERTIES SKIP_UNI
 kimberlite_unit_test(runtime 3 kimberlite_runtime unit_fixtures RocksDB::rocksdb-shared)
 # The Core tests wire up a core in the same way as the whole-node simulator.
 target_sources(unit_runtime PRIVATE ${CMAKE_SOURCE_DIR}/tests/simulation/whole_node/process.cc)
-kimberlite_unit_test(api 1 kimberlite_api unit_fixtures)
+kimberlite_unit_test(api 1 kimberlite_api unit_fixtures SLOW disclosure/disclosure_test.cc disclosure/planted_ledger.cc)
 # The HTTP tests fill a real store with the fixture of the storage tests.
 target_sources(unit_api PRIVATE storage/test_chain.cc)
 kimberlite_unit_test(http 1 kimberlite_cli test_world)
@@ -95,8 +95,10 @@ target_sources(unit_cli PRIVATE proto/sample_proof.cc proto/samples.cc)
 target_link_options(unit_cli PRIVATE LINKER:--wrap=PKCS5_PBKDF2_HMAC
   LINKER:--wrap=fsync,--wrap=fdatasync,--wrap=rename,--wrap=renameat2)
 kimberlite_use_jemalloc(unit_oracle unit_repairability)
-kimberlite_use_jemalloc(unit_api unit_confidential unit_custody unit_hostile_actor unit_ledger unit_partial_adoption
-  unit_rules_3 unit_rules_4 unit_runtime unit_storage unit_storage_slow unit_tables unit_tables_slow)
+kimberlite_use_jemalloc(unit_api unit_api_slow unit_confidential unit_custody unit_hostile_actor unit_ledger
+  unit_partial_adoption unit_rules_3 unit_rules_4 unit_runtime unit_storage unit_storage_slow unit_tables unit_tables_slow)
+# The longest tests start first, as in tests/cluster.
+set_tests_properties(unit_runtime.1 unit_runtime.2 unit_runtime.3 PROPERTIES COST 100)
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME source_rules
